@@ -46,17 +46,19 @@ export async function gatherConfig(
   const config = allowForUnknownFiles(readFiles(files.value), options.copy)
   const { model } = config.read
   const global = { ...model.global, netNamespace: namespace ?? model.global.netNamespace }
+  // Where keepalived finds its scripts and users. `root` is /proc/PID/root of a running container.
   const place = root ?? (manager?.isContainer ? 'stopped container' : 'host')
   const lint = (where: FilePlace) => lintHost({ ...model, global }, options, where, probes, deadline)
   const found = config.readable ? await lint(place) : []
+  // `isDraft`: no keepalived uses this file, so it may be meant for the container or for the host.
   const ofHost = isDraft && found.length > 0 ? keepCertain(found, await lint('host'), probes) : found
   const tested = { path, copy: options.copy, isContained: place !== 'host' }
   const reading = { ...toReading(config, ofHost), failingVersion: findFailingVersion(config, options.copy) }
-  // The weight of such a script need not move the VIPs either.
-  const stoppers: string[] = reading.remarks.flatMap(({ rule, values, about }) =>
+  // A tracked script that may move the VIPs by stopping keepalived counts as a --preference: its weight need not move them.
+  const stoppingScripts: string[] = reading.remarks.flatMap(({ rule, values, about }) =>
     rule === 'script-stops-keepalived' && values?.movesVips !== 'no' ? (about?.trackers ?? []) : [],
   )
-  const ofPair: ConfigGiven = { ...options, preference: [...options.preference, ...stoppers] }
+  const ofPair: ConfigGiven = { ...options, preference: [...options.preference, ...stoppingScripts] }
   const isTracked = (name: string): boolean =>
     model.instances.some(({ candidate }) =>
       (candidate?.conduct?.watches ?? candidate?.trackers)?.some(watch => watch.name === name),

@@ -29,7 +29,7 @@ export interface ConfigAnalysis {
   readonly virtualServers: number
   readonly realServers: number
   readonly remarks: readonly ConfigRemark[]
-  /** How many more remarks each rule has. */
+  /** For each rule, how many further remarks were only counted, because the list was full. */
   readonly omitted: Readonly<Partial<Record<ConfigRuleId, number>>>
 }
 

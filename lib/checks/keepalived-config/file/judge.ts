@@ -44,7 +44,10 @@ export function judgeUnnamedCopy(
   return report('config-id', text, { actions: [fix(`Name the director, such as --config-id ${ids[0]}`)] })
 }
 
-/** Reports an id for which the file has no line. It is mistyped, or that of another director. */
+/**
+ * Reports an id for which the file has no `@ID` line. It is mistyped, or that of another director.
+ * `conditions` says for each `@ID` whether its lines were read. The default id is only reported if no line at all is left.
+ */
 export function judgeId(
   { configId, conditions, lines }: ConfigAnalysis,
   given: string | undefined,

@@ -15,7 +15,11 @@ const cannotRun = {
 
 const failsAlways = { ...majorRisk, breaks: ['tracker'], traits: ['script misleads'] } as const
 
-/** The rules for things that a configuration names, but this host does not have. */
+/**
+ * The rules for scripts, users, key files, interfaces and addresses that a configuration names, but that fail on this host.
+ * `silence` tells the manual why keepalived does not report it. `refusal` is what keepalived would log about the script.
+ * `leavesBlock`: the effect may concern every instance. `isFatal`: the VRRP process ends when it reads the file.
+ */
 export const hostRules = {
   'script-missing': {
     ...cannotRun,

@@ -16,7 +16,7 @@ import { toRemarks } from '../file/gather/remarks.ts'
 import type { CheckedConfig } from '../file/gather/unknown-files.ts'
 import { otherUserOf } from '../host/gather/accounts.ts'
 
-/** Runs `keepalived -t`, and keeps what no rule of this check reports. */
+/** Runs `keepalived -t`, and keeps the messages that no diagnostic of the file (`config`) or of its host (`ofHost`) covers. */
 export async function runTest(
   config: CheckedConfig,
   ofHost: readonly ConfigDiagnostic[],

@@ -9,6 +9,7 @@ import { report, stateOf } from '../rules.ts'
 import { directors } from './directors.ts'
 import { differenceRules } from './rules.ts'
 
+/** Reports the comparison with --peer. `ids` is set if the id of the peer is ambiguous, and `same` if both are one file. */
 export function judgePeer({ path, reading, differences = [], same, ids }: PeerFacts): Finding[] {
   if (!reading.ok) {
     const text = say`the configuration of ${directors.peer} is unknown: ${reading.text}`
@@ -42,6 +43,7 @@ export function judgePeer({ path, reading, differences = [], same, ids }: PeerFa
  */
 export function joinDifferences(findings: readonly Finding[]): Finding[] {
   const keyOf = ({ rule, values: { setting, missingFrom, key, source } = {} }: Finding) => {
+    // Different settings of virtual servers share one key. A weight belongs to a real server, and keeps its own.
     const isOfVirtualServer = rule === 'pair-setting' && setting !== 'weight'
     return rule !== undefined && rule in differenceRules
       ? [rule, isOfVirtualServer || setting, missingFrom, key, source].join(' ')

@@ -6,6 +6,7 @@ import type { ConfigRuleId } from '../rules.ts'
  */
 export type Claim = 'nothing runs' | 'VRRP ends' | 'FAULT' | 'script fails' | 'no answer'
 
+/** The claim of each rule that makes one. */
 export const claims: Readonly<Partial<Record<string, Claim>>> = {
   'main-executable': 'nothing runs',
   'utf-16': 'nothing runs',

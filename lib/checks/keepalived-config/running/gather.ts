@@ -13,7 +13,10 @@ import type { LoadedConfigFacts } from './facts.ts'
  */
 const startUp: number = 2
 
-/** Reads the state of the running keepalived. Returns undefined unless it runs with this file, and may contradict a remark. */
+/**
+ * Reads the state of the running keepalived, which may contradict a remark (a mistake) such as "VRRP ends".
+ * Returns undefined if no remark makes such a claim, or if keepalived does not run, or runs with an `other` file.
+ */
 export async function gatherRunning(
   { running, other }: ConfigLocation,
   { instances }: Model,
@@ -31,6 +34,7 @@ export async function gatherRunning(
   const hasVrrp: boolean = lasting.some(({ role }) => role === 'vrrp')
   const masters: VrrpInstance[] =
     hasVrrp && running.network !== 'other' ? await selectMasters(instances, probes, deadline) : []
+  // The failure of a script with weight 0 leads to FAULT, so on a MASTER such a script succeeds.
   const passingScripts: string[] = masters
     .flatMap(({ candidate }) => candidate?.trackers ?? [])
     .filter(
@@ -62,6 +66,7 @@ async function selectMasters(
   if (!interfaces.ok) return []
   const isHeld = ({ address, device }: VrrpInstance['vips'][number]): boolean =>
     findAddressAssignments(address, interfaces.value).some(
+      // `below` is set for a macvlan, such as that of use_vmac.
       ({ interface: { name, below } }) => name === device || below !== undefined,
     )
   return instances.filter(({ vips }) => vips.length > 0 && vips.every(isHeld))

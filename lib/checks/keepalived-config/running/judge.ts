@@ -14,7 +14,7 @@ export function reconcileWithRunningKeepalived(
 ): Finding {
   const opposite: string | undefined = running && findOpposite(finding, running)
   if (opposite === undefined) return finding
-  // The next start would change nothing, so the conclusion of the check is wrong.
+  // keepalived already runs this very script line (`isUnchanged`), and it works. So the conclusion of the check is wrong.
   if (claims[finding.rule ?? ''] === 'script fails' && running?.isUnchanged) {
     const text: string = `such a script usually fails, but this one works: ${opposite}`
     return { ...finding, state: 'OK', advice: true, text }

@@ -67,6 +67,7 @@ export function listMarks({ mark, related = [] }: ConfigDiagnostic): LineMark[] 
   return [mark ?? [], related.map(each => each.mark)].flat()
 }
 
+/** Returns the positions (marks) that a diagnostic concerns. None if its rule has `leavesBlock`: it may concern anything. */
 function listAffected(diagnostic: ConfigDiagnostic): readonly LineMark[] {
   return 'leavesBlock' in configRules[diagnostic.rule] ? [] : (diagnostic.affected ?? listMarks(diagnostic))
 }
@@ -118,6 +119,7 @@ function readIgnoredServer({ words: [{ mark }, address, port], block }: Statemen
   const written = block?.statements
     .findLast(({ keyword }) => keyword === 'protocol')
     ?.words[1]?.text.toUpperCase()
+  // Without a valid protocol, keepalived uses UDP.
   const protocol = written === 'TCP' || written === 'SCTP' ? written : 'UDP'
   const target = { ...place, kind: 'address', first: place.address, last: place.address, mark } as const
   return { servers: [{ targets: [target], protocol }] }

@@ -24,7 +24,7 @@ import { isVersionUnknown } from './version.ts'
 const remarkLimit = 300
 /** The maximum number of related places to show. A lost brace has as many as the lines that it swallows. */
 const placeLimit = 6
-/** The rules for a file or a user that does not exist. Their hints would repeat a pasted character. */
+/** The rules for a missing file or user. If its name has a lookalike character from a paste, the hint names that instead. */
 const ofMissingFile = /^(?:script-(?:user-)?missing|include-(?:missing|no))/
 
 /** Returns the facts of a configuration. `more` are problems that the file alone does not show. */
@@ -100,7 +100,7 @@ const exempt: readonly ConfigRuleId[] = [
 ]
 
 /**
- * Adds `rollOut` to each fix that changes a value on which the directors must agree.
+ * Adds `rollOut`, the order in which to change both directors, to each fix that changes a value on which they must agree.
  * A mistake counts if it is in the line or the block of such a keyword, so a new rule is covered by default.
  */
 function addRollout(

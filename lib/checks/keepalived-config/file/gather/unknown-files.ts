@@ -61,7 +61,7 @@ export function allowForUnknownFiles(config: Config, isCopy: boolean): CheckedCo
 }
 
 /**
- * Removes the diagnostics of a block inside which the check has stopped reading.
+ * Removes the diagnostics of a block inside which the check has stopped reading, at its size limit (`too-much`).
  * That block only seems to lack its brace and its other lines.
  */
 function withoutCutBlock(diagnostics: readonly ConfigDiagnostic[]): readonly ConfigDiagnostic[] {
@@ -73,6 +73,7 @@ function withoutCutBlock(diagnostics: readonly ConfigDiagnostic[]): readonly Con
   )
 }
 
+/** Rewords a missing include for a copy, because the director may have that file. */
 function toCopy(found: ConfigDiagnostic): ConfigDiagnostic {
   const path = quote(String(found.values?.path))
   const hint = [fix('Copy the included files too, with their directories')]

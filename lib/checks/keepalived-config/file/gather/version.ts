@@ -1,3 +1,5 @@
+/** Handles a version of keepalived that is unreadable, only assumed, or outside the range that the keyword tables know. */
+
 import { fix, inspect } from '@lvs/host/findings'
 import {
   assumesVersion,

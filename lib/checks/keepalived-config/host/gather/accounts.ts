@@ -1,3 +1,5 @@
+/** Checks the users and groups that keepalived runs its scripts as. `usualUser` is its default, keepalived_script. */
+
 import { groupAlike, type NonEmpty } from '@lvs/host/data'
 import { type Action, fix } from '@lvs/host/findings'
 import { accountOf, usualUser } from '@lvs/host/keepalived'
@@ -36,9 +38,10 @@ export function otherUserOf(model: Model): string | undefined {
  */
 export async function lintAccounts(model: Model, has: HasAccount): Promise<HostDiagnostic[]> {
   const { global } = model
-  const hasUsual = global.scriptUser !== undefined || global.scriptSecurity
+  // A script without its own user only needs one if script_user or enable_script_security is set. Otherwise root stands in.
+  const needsDefaultUser = global.scriptUser !== undefined || global.scriptSecurity
   const uses = model.scripts
-    .filter(({ account }) => account !== undefined || hasUsual)
+    .filter(({ account }) => account !== undefined || needsDefaultUser)
     .flatMap(script => {
       const account = accountOf(script, model)
       const user: AccountUse = { table: 'passwd', name: account.user, account, script }

@@ -46,6 +46,7 @@ export async function lintFiles(
     ]
     noteGap(containerGap, failure('denied', 'this user may not look into it', hint), probes)
   }
+  // Here, `place` is /proc/PID/root.
   const pid = place.split('/')[2] ?? ''
   return seen.map(diagnostic => ({
     ...diagnostic,
@@ -186,6 +187,7 @@ export async function lintSecurity(
   })
 }
 
+/** Returns the first part of a path that another user than root can change. A writable group only counts if it has members. */
 async function findReallyChangeable(
   path: string,
   describeFile: DescribeFile,

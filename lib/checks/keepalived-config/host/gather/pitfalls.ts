@@ -93,6 +93,7 @@ export async function findPitfalls(
   ]
 }
 
+/** Reports a link to a program that acts by its name, such as pidof, if keepalived starts it under the name of the target. */
 function lintLink(path: string, started: string): HostDiagnostic[] {
   const [name, target] = [baseName(path), baseName(started)]
   const actsByName = /^(?:killall5|busybox|toybox|coreutils|pg_wrapper|kmod|snap|xtables-\w+-multi)$/
@@ -123,6 +124,7 @@ async function lintSocket(describe: DescribeFile): Promise<HostDiagnostic[]> {
  */
 async function lintFirstLine(path: string, facts: FileFacts, probes: FileProbes): Promise<HostDiagnostic[]> {
   if (!lacksInterpreter(facts)) return []
+  // The beginning of the binary of keepalived names its libraries. `libc.` shows that this part has been read.
   const programs = await Promise.all(installedPrograms.map(program => probes.readFileStart(program, 262_144)))
   const starts: Buffer[] = programs.flatMap(program => (program.ok ? [program.value] : []))
   const lacksMagic = (start: Buffer): boolean => start.includes('libc.') && !start.includes('libmagic.')
@@ -149,7 +151,7 @@ async function lintSignal(commands: string, findUser: () => Promise<string>): Pr
 /** The programs that have shell operators themselves, or give their arguments to a shell. */
 const readsOperators = /^(?:ssh|su|runuser|sudo|watch|find|expr|parallel)$/
 /** The programs that fail if they get a shell operator as an argument. */
-const strict = /^(?:pgrep|pkill|killall|ps|test|curl|wget)$/
+const rejectsOperators = /^(?:pgrep|pkill|killall|ps|test|curl|wget)$/
 
 /**
  * Reports shell operators in a script line, which keepalived passes as arguments.
@@ -169,7 +171,7 @@ function lintOperators(words: readonly string[], { firstLine }: FileFacts, sourc
   const passes = (operator = ''): string =>
     `keepalived uses no shell, so ${name} gets ${describe(operator)} as an argument`
   // The last URL gives curl its exit code.
-  if (isBinary && strict.test(name) && !words.at(-1)?.includes('://'))
+  if (isBinary && rejectsOperators.test(name) && !words.at(-1)?.includes('://'))
     return [{ rule: 'script-needs-shell', text: `${passes(words[at])} and always fails`, hint: [useFile] }]
   const lost: string | undefined = words.find(
     (word, index) =>
@@ -234,6 +236,7 @@ async function lintSource(
     rule: 'script-stops-keepalived',
     text: `${subject(stopsKeepalived)} stops keepalived: after one failure, this director stays out until somebody starts it`,
     hint: [fix('Use exit 1 instead, and track the script without weight')],
+    // Only root can stop keepalived, or a script that uses sudo.
     values: { movesVips: isRoot && !mayKeepVips ? 'yes' : isRoot || usesSudo ? 'maybe' : 'no' },
   })
   return found

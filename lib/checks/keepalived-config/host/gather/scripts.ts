@@ -85,6 +85,7 @@ async function lintProgram(
     if (found.kind === 'missing') return missing('does not exist')
     return [{ rule: 'script-unseen', text: `${script} was not tested: ${found.text}` }]
   }
+  // `changeable`: the parts of the path that other users than root may change. `direct`: the path without linked directories.
   const { type, mode, changeable, direct } = found.value
   if (type === 'directory') return missing('is a directory')
   if (type === 'other') return missing('is not a regular file')

@@ -159,6 +159,7 @@ interface NamedTarget {
 
 /** Compares virtual servers service by service: one director may have them in a group, the other one by one. */
 function compareServers(own: DescribedModel, peer: DescribedModel, addresses: Addresses): PeerDifference[] {
+  // Two directors may use different firewall marks for the same service. This maps the mark of the peer to the own one.
   const twins = new Map(
     findTwinMarks(own, peer).map(mark => [nameMark(mark.peer, mark.family), nameMark(mark.own, mark.family)]),
   )

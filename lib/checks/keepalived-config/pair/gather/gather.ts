@@ -37,7 +37,7 @@ export async function gatherPeer(
   if (!first.ok) return { path, reading: first }
   let peer = read(first.value)
   if (id === undefined && peer.read.parsed.conditions.size > 0) {
-    // One of the other ids in @ lines is that of the other director.
+    // One of the other ids in @ lines is that of the other director. If there is none, an invented id matches no line.
     const ids = listIds(peer.read.parsed.conditions.keys()).filter(each => each !== config.files.configId)
     if (ids.length > 1) return { path, reading: success(toReading(peer, [])), ids }
     const again = await ask(ids[0] ?? `peer-of-${config.files.configId}`)
@@ -65,15 +65,17 @@ function comparePair(
     ...compareModels(models.own, models.peer),
     ...compareHealthChecks(models.own, models.peer),
   ]
-  const played = simulateSingleFailures(models)
-  if (played === undefined) {
+  const simulated = simulateSingleFailures(models)
+  if (simulated === undefined) {
     const text = `the files have too many instances and trackers: the limit is about ${formatCount(maxWork)} combinations`
     noteGap('the failover', failure('malformed', text), probes)
     return differences
   }
+  // `course` is the outcome of a failure: `after` lists the VIP owners, and `isRestless` means that they keep changing.
+  // The failure of a --preference tracker is fine as long as one director keeps the VIPs.
   const isPreferred = ({ failure, course }: SimulatedFailure) =>
     course.after.length === 1 && !course.isRestless && preferences.includes(failure?.tracker?.name ?? '')
-  const trials = played.filter(failure => !isPreferred(failure))
+  const trials = simulated.filter(failure => !isPreferred(failure))
   const isBroken = (config: CheckedConfig) =>
     toReading(config, []).remarks.some(({ rule }) => stateOf(rule) === 'CRITICAL')
   const flaws = compareFailovers(trials, models)
@@ -84,6 +86,7 @@ function comparePair(
   return [...differences, ...compareWeights(trials, models), ...(isRepeated ? [] : flaws)]
 }
 
+/** The differences that disturb the election of a MASTER. */
 const electionRules: ReadonlySet<DifferenceRule> = new Set([
   'pair-instance',
   'pair-vrid',
@@ -96,6 +99,7 @@ const electionRules: ReadonlySet<DifferenceRule> = new Set([
   'pair-sync-group',
 ])
 
+/** The differences that may only mean that one file is incomplete. */
 const oneSidedRules: ReadonlySet<DifferenceRule> = new Set([
   'pair-instance',
   'pair-vips',
@@ -170,12 +174,13 @@ function findFlaw(trial: SimulatedFailure): FailoverFlaw | undefined {
 /** Reports the trackers whose failure on the MASTER cannot move the VIPs to the other director, each once. */
 export function compareWeights(trials: readonly SimulatedFailure[], models: Models): PeerDifference[] {
   return groupAlike(trials, ({ failure }) => failure?.tracker?.name).flatMap(same => {
-    const differences = same.values().map(each => report(each, models))
+    const differences = same.values().map(each => reportWeight(each, models))
     return differences.find(Boolean) ?? []
   })
 }
 
-function report(trial: SimulatedFailure, models: Models): PeerDifference | undefined {
+/** Reports a failure after which the same director keeps the VIPs. An obstacle with `holder` is a weight, or nopreempt. */
+function reportWeight(trial: SimulatedFailure, models: Models): PeerDifference | undefined {
   const { failure, course } = trial
   const obstacle = course.obstacles.find(obstacle => 'holder' in obstacle)
   const name = failure?.tracker?.name

@@ -21,6 +21,7 @@ export type Models = Readonly<Record<Side, DescribedModel>>
 export interface SimulatedFailure {
   /** Absent: both directors have started, and nothing has failed. Without a tracker, the director dies. */
   readonly failure?: { readonly side: Side; readonly tracker?: TrackerRef }
+  /** The outcome. `before` and `after` list the VIP owners, and `doubt` is set if the outcome is only a guess. */
   readonly course: VipFailoverResult
 }
 
@@ -54,9 +55,12 @@ export function simulateSingleFailures(models: Models): SimulatedFailure[] | und
       const event: Event =
         tracker === undefined ? { kind: 'dies', director: side } : { kind: 'fails', director: side, tracker }
       const { vips } = simulateEvent(situation, event)
-      return vips
-        .filter(({ before, isTracked }) => `${before}` === side && (tracker === undefined || isTracked))
-        .map(course => ({ failure: { side, tracker }, course }))
+      return (
+        vips
+          // Keep the instances of which this side was the only MASTER, and which track what has failed.
+          .filter(({ before, isTracked }) => `${before}` === side && (tracker === undefined || isTracked))
+          .map(course => ({ failure: { side, tracker }, course }))
+      )
     })
   })
   return [...start.vips.map(course => ({ course })), ...trials].filter(
