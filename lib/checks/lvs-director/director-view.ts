@@ -1,3 +1,5 @@
+/** Derives from the facts what all judges of check_lvs_director need, such as the role of each VRRP instance. */
+
 import { addressesOf, familyOf, isInSubnet, isLoopbackAddress, vipsOf } from '@lvs/host/addresses'
 import { describeAge } from '@lvs/host/data'
 import {
@@ -123,7 +125,7 @@ function findDown(instances: readonly ExpectedInstance[], network: NetworkFacts 
   const isDown = (name: string) => [undefined, 'down', 'no-carrier'].includes(stateOf(name))
   const found = instances.flatMap(({ interface: own, ownInterface: vmac, trackedInterfaces = [] }) => {
     const down = [own, ...trackedInterfaces].filter(name => name !== undefined && isDown(name))
-    // keepalived creates it again if it is missing. Without the interface below, it has no carrier.
+    // A vmac only counts if it is down. keepalived recreates a missing vmac, and a lost carrier comes from the interface below.
     return vmac !== undefined && stateOf(vmac) === 'down' ? [...down, vmac] : down
   })
   return uniq(found.flatMap(name => name ?? []))
@@ -131,9 +133,9 @@ function findDown(instances: readonly ExpectedInstance[], network: NetworkFacts 
 
 /**
  * The seconds after which the VIPs must show a logged change of role.
- * The check reads the addresses before the log, so they may not show one that has just happened.
+ * The check reads the addresses before the log, so the addresses may not show a change that has just happened.
  */
-const settling = 10
+const roleSettleSeconds = 10
 
 function findLastRole(
   { now, keepalived }: LocalDirectorFacts,
@@ -141,7 +143,7 @@ function findLastRole(
 ): LastRole | undefined {
   if (log?.last === undefined || !keepalived.ok || keepalived.value.running === undefined) return undefined
   const seconds = (now - log.last.time) / 1000
-  return seconds > settling ? { role: log.last.to, seconds } : undefined
+  return seconds > roleSettleSeconds ? { role: log.last.to, seconds } : undefined
 }
 
 /** True if the instance is not in FAULT state: it has its VIPs, or is BACKUP according to the log. */
@@ -165,6 +167,7 @@ export function isWithoutModule({ facts, expected }: DirectorView): boolean {
   return facts.ipvs?.ok === true && facts.ipvs.value.noModule && (expected?.virtualServers ?? 0) > 0
 }
 
+/** Returns the hint to run the check in the network namespace of IPVS or keepalived. */
 export function hintToEnter({ expected, keepalived }: DirectorView): Action[] {
   const name = expected?.ipvsNamespace ?? expected?.netNamespace ?? keepalived?.arguments.namespace
   const enter =
@@ -175,7 +178,7 @@ export function hintToEnter({ expected, keepalived }: DirectorView): Action[] {
 }
 
 /** Seconds that keepalived needs to start. */
-const startUp = 10
+const startUpSeconds = 10
 
 /**
  * Softens a difference between the configuration and this host. While keepalived starts, it is not a problem. If
@@ -188,7 +191,7 @@ export function allowForChange<const Facts extends { readonly values?: Values; r
   facts: Facts,
 ): [Phrase, Facts | (Omit<Facts, 'case'> & { readonly case: keyof typeof softerCases })] {
   if (keepalived === undefined) return [text, facts]
-  if (age !== undefined && age < startUp) {
+  if (age !== undefined && age < startUpSeconds) {
     return [
       say`${text}, but keepalived was started only ${describeAge(age)} ago`,
       { ...facts, actions: [], case: 'while keepalived starts' },
@@ -209,6 +212,7 @@ export function allowForChange<const Facts extends { readonly values?: Values; r
 /** True if this director has a VIP, or the given one. Without VRRP, it is always true, because every director serves. */
 export function holdsVips({ network, instances }: DirectorView, vip?: string): boolean {
   if (instances.length === 0 || network === undefined) return true
+  // A `quiet` VIP is on lo or a dummy interface, where a real server has it.
   return network.holdings.some(({ address, quiet }) => !quiet && (vip === undefined || vip === address))
 }
 

@@ -1,7 +1,7 @@
-/** The name of a case that a judge selects. */
+/** A key of `cases` in a rule. A judge passes it as `case` to `report`, and the finding gets the state of that case. */
 export const ifNotLoadedYet = 'if keepalived may not have loaded the changed file yet'
 
-/** The cases of each rule that compares the configuration with this host: see allowForChange(). */
+/** The milder states for each rule that compares keepalived.conf with this host. allowForChange() selects one of them. */
 export const softerCases = {
   'while keepalived starts': 'OK',
   [ifNotLoadedYet]: 'WARNING',

@@ -71,6 +71,7 @@ export interface LocalDirectorFacts {
   readonly log?: Outcome<LogFacts>
   /** Who answers for VIPs that are not here. Only if a tracked script fails, or if a MASTER may have other VIPs. */
   readonly elsewhere?: readonly VipElsewhere[]
+  /** Programs that a failed vrrp_script looks for, and that do not run. */
   readonly stopped?: readonly StoppedProgram[]
   readonly stuck?: readonly StuckInstance[]
   /** What the counters of the kernel show since earlier runs. */
@@ -79,7 +80,7 @@ export interface LocalDirectorFacts {
   readonly senders?: readonly SenderFacts[]
   /** When systemd last reloaded keepalived, in milliseconds since the epoch; null for never. */
   readonly reloaded?: Outcome<number | null>
-  /** Only on a standby with a notify script: the evidence for `table` and `firewall`. */
+  /** Only on a standby with a notify script: what earlier runs have seen of the parts `table`, `firewall` and `marks`. */
   readonly takeover?: Readonly<Record<string, TakeoverEvidence>>
   readonly running?: RunningFacts
 }
@@ -153,6 +154,7 @@ export interface ExpectedInstance {
   readonly usesVmacForAdverts?: true
   /** virtual_router_id */
   readonly routerId?: number
+  /** Its priority, preemption, trackers and notify script. */
   readonly candidate?: ElectionSettings
 }
 
@@ -172,6 +174,7 @@ export interface ExpectedVip {
 export interface NetworkFacts {
   /** `ip address`, `/proc/30/net`. */
   readonly from: string
+  /** The configured VIPs that are on this host. */
   readonly holdings: readonly HeldVip[]
   /** Existing interfaces that instances use. */
   readonly interfaces: readonly InterfaceFacts[]

@@ -47,7 +47,7 @@ import { addRunningFacts, renameVmacs } from './running/gather.ts'
 import { countServers } from './sentences.ts'
 
 /** The milliseconds that keepalived needs to end. */
-const settling = 1_000
+const shutdownMs = 1_000
 
 /**
  * Reads this director. A keepalived that ends empties the IPVS table shortly before its processes and VIPs are gone. So if
@@ -61,7 +61,7 @@ export async function gatherLocal(
   // Watching takes seconds, so it runs beside all the rest.
   const rejections = watchRejections(probes, deadline)
   const read = () => readLocal(options, rejections, probes, deadline)
-  const [facts] = await Promise.all([readSettled(read, mayBeEnding, settling, deadline), rejections])
+  const [facts] = await Promise.all([readSettled(read, mayBeEnding, shutdownMs, deadline), rejections])
   return facts
 }
 
@@ -72,6 +72,7 @@ function mayBeEnding({ expected, keepalived, ipvs }: LocalDirectorFacts): boolea
   return isConfigured && isRunning && isEmpty
 }
 
+/** Reads all facts once: keepalived.conf, the processes, the VIPs, the log, IPVS, the path of packets and the firewall. */
 async function readLocal(
   options: DirectorOptions,
   rejections: Promise<MtuRejections[]>,
@@ -85,14 +86,14 @@ async function readLocal(
   const isPrivileged: boolean = await mayReadFirewall(options.firewall, probes)
   const needsNoKeepalived: boolean = await lacksKeepalived(options['no-keepalived'], probes)
   const {
-    expected: written,
+    expected: configured,
     model,
     read,
     judged,
   } = needsNoKeepalived
     ? await gatherWithoutKeepalived(isPrivileged, probes, deadline)
     : await gatherExpected(located, options, isPrivileged, probes, deadline)
-  const expected = await renameVmacs(written, probes, deadline)
+  const expected = await renameVmacs(configured, probes, deadline)
   const known = valueIfOk(expected)
   const firewall: FirewallFacts = isPrivileged
     ? await readFirewallState(options.firewall, known === undefined || usesIpv6(known), probes, deadline)
@@ -105,20 +106,21 @@ async function readLocal(
   const managed = located.ok ? findManager(located.value, read?.model.global, running) : undefined
   const manager =
     keepalived.ok && running === undefined ? await addUnstarted(managed, probes, deadline) : managed
-  const [vrrp, table] = await Promise.all([
+  // Each is undefined for the network namespace of the check, or else a pid in the other one. `unseen`: there is no such pid.
+  const [vrrpPid, table] = await Promise.all([
     findNamespace('vrrp', running, probes),
     findTable(known?.ipvsNamespace, running, probes),
   ])
   const started = findStartTime({ now, uptime, keepalived })
   const daemonLocation = running === undefined ? 'unseen' : table
-  const { network, syncDaemons } = await gatherRoles(known, vrrp, daemonLocation, probes, deadline)
+  const { network, syncDaemons } = await gatherRoles(known, vrrpPid, daemonLocation, probes, deadline)
   const selectAdopted = async (lines: readonly LogLine[]) =>
     read === undefined
       ? []
       : (await import('./daemon/gather/adopted.ts')).selectAdopted(lines, read, table, probes)
   const instances = known?.instances ?? []
   const intervals = new Map(instances.map(({ name, advertInterval = 1 }) => [name, advertInterval]))
-  const present = {
+  const logContext = {
     now,
     intervals,
     droppableScripts: read && listDroppableScripts(read.model),
@@ -139,9 +141,11 @@ async function readLocal(
   const unit = manager === undefined ? 'keepalived.service' : manager.unit
   const rivals =
     running && located.ok ? await findSecondKeepalived(located.value, running, probes, deadline) : undefined
-  // If both manage the same VIPs, the lines of both explain what happens.
-  const isBeside = rivals?.others.every(({ shared }) => !shared?.ok || shared.value.length === 0) === true
-  const sharedSince = running?.contained || isBeside ? started : undefined
+  // `sharedSince` tells the log reader that unrelated keepaliveds may log with the same tag.
+  // A keepalived that manages the same VIPs is not unrelated: the lines of both explain what happens.
+  const areOthersUnrelated =
+    rivals?.others.every(({ shared }) => !shared?.ok || shared.value.length === 0) === true
+  const sharedSince = running?.contained || areOthersUnrelated ? started : undefined
   const owner = { running, manager, sharedSince, instances: listSeenInstances(instances, network) }
   // Until the user selects one of several keepaliveds, each log may be the wrong one.
   const isAmbiguous = !located.ok && running !== undefined && running.others.length > 0
@@ -151,16 +155,18 @@ async function readLocal(
   const [log, reloaded] = await Promise.all([
     options['no-log'] || isAmbiguous || needsNoKeepalived
       ? undefined
-      : gatherLog(options, present, started, owner, lastRun, selectAdopted, probes, deadline).then(addFiles),
+      : gatherLog(options, logContext, started, owner, lastRun, selectAdopted, probes, deadline).then(
+          addFiles,
+        ),
     isChanged && unit !== undefined ? readLastReload(unit, probes, deadline) : undefined,
   ])
-  const canAsk = running !== undefined && vrrp === undefined && known !== undefined
+  const isVrrpHere = running !== undefined && vrrpPid === undefined && known !== undefined
   const isBalancing: boolean = countServers(known) > 0 || needsNoKeepalived
-  const isFiltered = known !== undefined && (isBalancing ? table : vrrp) === undefined
+  const isFirewallHere = known !== undefined && (isBalancing ? table : vrrpPid) === undefined
   const hasServers = known === undefined || isBalancing
   const scripts = running?.contained ? [] : (read?.model.scripts ?? [])
   const [elsewhere, senders, stopped, stuck] =
-    canAsk && network.ok && log?.ok === true
+    isVrrpHere && network.ok && log?.ok === true
       ? await Promise.all([
           pingVipsElsewhere(known, network.value, log.value, probes, deadline),
           probeAdvertSenders(known, network.value, log.value, probes, deadline),
@@ -175,8 +181,8 @@ async function readLocal(
   const takeovers = roles.flatMap(({ last }) => (last?.to === 'MASTER' ? last.time : []))
   const localServers = valueIfOk(network)?.localServers
   const request = { vips, localServers, isPrivileged, restless, takeovers, skipsCables: options['no-ping'] }
-  const watching =
-    canAsk && network.ok ? findLatePackets({ expected: known, vips }, roles, probes, deadline) : undefined
+  const latePackets =
+    isVrrpHere && network.ok ? findLatePackets({ expected: known, vips }, roles, probes, deadline) : undefined
   const path =
     found === undefined || known === undefined || table === 'unseen'
       ? undefined
@@ -192,19 +198,20 @@ async function readLocal(
           probes,
           deadline,
         )
-  const ofPath =
-    !hasServers && canAsk ? { settings: { arpIgnore: await readArpIgnore(instances, probes) } } : path
-  const late = await watching
+  const pathFacts =
+    !hasServers && isVrrpHere ? { settings: { arpIgnore: await readArpIgnore(instances, probes) } } : path
+  const late = await latePackets
   const settings = await gatherSettings(known, table, probes)
-  const isFollowed = located.ok && located.value.origin === 'process'
+  const isConfigOfProcess = located.ok && located.value.origin === 'process'
   const facts: LocalDirectorFacts = {
     now,
     uptime,
     config,
-    otherConfig: located.ok && !isFollowed ? await findOtherConfig(config, running, probes) : undefined,
+    otherConfig:
+      located.ok && !isConfigOfProcess ? await findOtherConfig(config, running, probes) : undefined,
     configOriginal: running?.arguments.config === config ? await findOriginal(config, probes) : undefined,
     configAtBoot:
-      isFollowed && pidFile === undefined && !running?.contained
+      isConfigOfProcess && pidFile === undefined && !running?.contained
         ? await findConfigAtBoot(config, probes)
         : undefined,
     expected,
@@ -215,12 +222,16 @@ async function readLocal(
     network,
     ownVips: model && table === undefined ? await gatherOwnVips(model, probes, deadline) : undefined,
     ipvs,
-    path: late ? { ...ofPath, late } : ofPath,
+    path: late ? { ...pathFacts, late } : pathFacts,
     vmacs:
-      canAsk && instances.some(({ usesVmac }) => usesVmac) ? await readVmacs(instances, probes) : undefined,
+      isVrrpHere && instances.some(({ usesVmac }) => usesVmac)
+        ? await readVmacs(instances, probes)
+        : undefined,
     syncDaemons,
     settings,
-    packetFilter: isFiltered ? await selectFirewall(firewall, known, network, probes, deadline) : undefined,
+    packetFilter: isFirewallHere
+      ? await selectFirewall(firewall, known, network, probes, deadline)
+      : undefined,
     log,
     elsewhere,
     senders,

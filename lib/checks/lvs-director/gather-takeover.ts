@@ -10,6 +10,10 @@ import { listJourneys } from './firewall/packets-to-follow.ts'
 import { locateVips, roleOf } from './roles/vip-locations.ts'
 import { countServers } from './sentences.ts'
 
+/**
+ * Saves for later runs whether each of these parts works in the present role. On a standby, it returns what the runs have seen of
+ * each part, so that the judges accept a missing part that the script sets up at a failover.
+ */
 export async function gatherTakeover(
   facts: LocalDirectorFacts,
   probes: Probes,
@@ -19,16 +23,17 @@ export async function gatherTakeover(
   if (!expected.ok || !network.ok || running === undefined) return
   const { instances, includesNull } = expected.value
   const hasServers: boolean = countServers(expected.value) > 0
+  // A standby may include a link to /dev/null in place of its virtual servers, until the script changes the link.
   if (!hasServers && !includesNull) return
   const by: string | undefined = nameScript(instances)
   if (by === undefined) return
   const isStandby: boolean = instances.every(
     instance => roleOf(locateVips(instance, network.value.holdings)) === 'BACKUP',
   )
-  const lasting = { by, isStandby, keepalived: running.parent }
+  const ofThisKeepalived = { by, isStandby, keepalived: running.parent }
   const parts: TakeoverPart[] = []
-  if (!hasServers) parts.push({ ...lasting, name: 'table', works: false })
-  else if (ipvs?.ok) parts.push({ ...lasting, name: 'table', works: ipvs.value.services > 0 })
+  if (!hasServers) parts.push({ ...ofThisKeepalived, name: 'table', works: false })
+  else if (ipvs?.ok) parts.push({ ...ofThisKeepalived, name: 'table', works: ipvs.value.services > 0 })
   const ruleset = packetFilter && firewallIfRead(packetFilter.firewall)?.ruleset
   if (packetFilter && ruleset) {
     const blocked = findBlockedPackets(ruleset, listJourneys(packetFilter, instances), ({ service }) =>
@@ -42,7 +47,8 @@ export async function gatherTakeover(
       works: blocked.every(({ stop }) => stop.how !== 'redirected'),
     })
     const { marks = [] } = packetFilter
-    if (marks.length > 0) parts.push({ ...lasting, name: 'marks', works: marks.every(({ isSet }) => isSet) })
+    if (marks.length > 0)
+      parts.push({ ...ofThisKeepalived, name: 'marks', works: marks.every(({ isSet }) => isSet) })
   }
   const evidence = await trackTakeover(`director ${facts.config}`, parts, now, probes)
   return isStandby ? evidence : undefined

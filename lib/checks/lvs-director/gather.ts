@@ -3,6 +3,7 @@ import type { Deadline } from '@lvs/plugin'
 import type { DirectorFacts } from './facts.ts'
 import type { DirectorOptions } from './options.ts'
 
+/** Gathers the facts of check_lvs_director: with -H by probing a director from outside, otherwise on the director itself. */
 export async function gatherDirector(
   options: DirectorOptions,
   probes: Probes,

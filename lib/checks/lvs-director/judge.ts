@@ -28,6 +28,7 @@ import { describeScripts, judgeScripts } from './roles/judge/scripts.ts'
 import { directorRules } from './rules.ts'
 import { reconcileWithKernel } from './running/judge.ts'
 
+/** Turns the facts of check_lvs_director into findings. `fitHints` adapts commands to the unit or container of keepalived. */
 export function judgeDirector(facts: DirectorFacts, options: DirectorOptions): Finding {
   if (facts.remote !== undefined) return judgeRemote(facts.remote, options)
   if (facts.local !== undefined) return fitHints(judgeLocal(facts.local, options), findManager(facts.local))
@@ -50,7 +51,7 @@ function judgeLocal(facts: LocalDirectorFacts, options: DirectorOptions): Findin
     ...judgeKernelSettings(view),
     ...judgePath(view),
   ]
-  // Without its module keepalived ends, so this is the cause.
+  // Without the module ip_vs keepalived ends, so the findings about IPVS come first: they are the cause.
   const own = isWithoutModule(view)
     ? [...ipvs, ...processes, ...instances]
     : [...processes, ...instances, ...ipvs]
@@ -112,14 +113,14 @@ function describeSettings(view: DirectorView): string[] {
 const rules: Rules = directorRules
 
 /**
- * Makes the effects of a problem on this director evidence below it, so that one cause is one finding.
- * The log has its own order of causes.
- * @param apart rules with a state from --state, which evidence would lose
+ * Moves each problem that another one explains below that root cause, as its evidence, so that one cause is one finding.
+ * Log errors take no part: the log has its own order of causes.
+ * @param restated rules with a state from --state. They stay separate, because evidence has no state
  */
-function joinEffects(findings: readonly Finding[], apart: readonly string[]): readonly Finding[] {
+function joinEffects(findings: readonly Finding[], restated: readonly string[]): readonly Finding[] {
   const problems = findings.filter(
     ({ rule = '', state }) =>
-      (state === 'CRITICAL' || state === 'WARNING') && rule !== 'log-errors' && !apart.includes(rule),
+      (state === 'CRITICAL' || state === 'WARNING') && rule !== 'log-errors' && !restated.includes(rule),
   )
   const causes = new Map(problems.map(effect => [effect, problems.find(cause => doesExplain(cause, effect))]))
   const rootOf = (finding: Finding, seen: readonly Finding[] = []): Finding => {
@@ -134,6 +135,7 @@ function joinEffects(findings: readonly Finding[], apart: readonly string[]): re
   })
 }
 
+/** True if the rule of `cause` lists the effect in `explains`, or `breaks` a component that the effect `shows` or depends on. */
 function doesExplain(cause: Finding, effect: Finding): boolean {
   const [own, other] = [cause, effect].map(({ rule = '', variant }) => linksOf(rules[rule], variant))
   if (own === undefined || other === undefined || !covers(cause.about, effect.about)) return false

@@ -41,7 +41,7 @@ const expectedRole: OptionValueType<ExpectedRole> = {
   expected: 'master, backup or INSTANCE=ROLE such as VI_1=master',
   example: 'VI_1=master',
   parse: words => {
-    // A list: the option table splits it.
+    // Refuses a list such as VI_1=master,VI_2=backup. The option parser then splits it at the commas.
     if (/=(?:master|backup),/i.test(words)) return undefined
     const at = words.lastIndexOf('=')
     const [instance, role] = at < 0 ? [undefined, words] : [words.slice(0, at), words.slice(at + 1)]
@@ -178,11 +178,13 @@ export function limitsOf(kind: keyof typeof usualLimits, options: DirectorOption
   }
 }
 
+/** The options that have no effect in some calls. */
 export const directorIdle: readonly IneffectiveOptions<DirectorOptions>[] = [
   { options: families, when: 'without -H', applies: ({ hostname }) => hostname === undefined },
   { options: ['ignore-empty-pools'], when: 'with --no-log', applies: options => options['no-log'] },
 ]
 
+/** Returns the usage error for options that contradict each other; undefined if the call is valid. */
 export function validateDirector(options: DirectorOptions): string | undefined {
   if (options.hostname !== undefined) return validateRemote(options)
   if (options.port !== undefined) return '-p requires -H ADDRESS'

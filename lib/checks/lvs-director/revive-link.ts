@@ -8,7 +8,7 @@ import { type DirectorView, isWorking } from './director-view.ts'
 
 /**
  * True if no instance has a VIP or could take one, so that stopping keepalived cuts off nobody.
- * False in a container, which may lack a command for it.
+ * The role BACKUP only means that the VIPs are absent. False in a container, which may lack a command to stop keepalived.
  */
 export function canStopSafely({ instances, facts }: DirectorView): boolean {
   return (

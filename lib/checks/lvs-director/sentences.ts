@@ -53,6 +53,7 @@ export function removalCommand(held: readonly HeldVip[]): Command {
   return disruptiveStep(command, `${plural(held.length, 'the VIP', 'the VIPs')} on this host`)
 }
 
+/** Builds a shell command from `write` for each VIP. `word` stands for `ADDRESS/PREFIX`, so that alike VIPs can share a loop. */
 export function repeatForVips<Vip extends Pick<ExpectedVip, 'address' | 'prefix'>>(
   vips: readonly Vip[],
   write: (vip: Vip, word: string) => string,

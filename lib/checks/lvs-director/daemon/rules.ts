@@ -3,7 +3,10 @@ import { makeReporter } from '#core/finding.ts'
 import { inferredOutage, majorRisk, unknownRuleDefaults } from '#core/rule-defaults.ts'
 import { softerCases } from '../downgrade-cases.ts'
 
-/** The name of a case that a judge selects. */
+// Fields of a rule. `shows`: the component whose failure it reports. `breaks`: the components that fail because of it.
+// `explains`: the rules that it causes.
+
+/** A key of `cases` in a rule. A judge passes it to `report`, and the finding gets the state of that case. */
 export const ifSecondFileUnknown = 'if the check cannot read the file of the second keepalived'
 
 /** The rules for a keepalived that is not running, runs twice, or runs with another file. */

@@ -51,6 +51,7 @@ export function listPeers(instance: ExpectedInstance, network: NetworkFacts | un
   return (instance.peers ?? []).filter(peer => peer !== instance.source && !own.includes(peer))
 }
 
+/** Lists the incoming multicast adverts of an instance, one for each sender (an address or a network). None with unicast. */
 export function listAdvertsFrom(senders: readonly string[], instance: ExpectedInstance): AdvertJourney[] {
   if (instance.group === undefined) return []
   return listAdverts(instance, 'in', undefined).flatMap(journey =>

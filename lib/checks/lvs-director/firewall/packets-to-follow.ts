@@ -15,6 +15,11 @@ import type { BalancedServer, BalancedService, DirectorFirewallFacts } from './f
 
 /** A packet that must pass the firewall of a director. */
 export interface DirectorJourney extends PacketToTrace {
+  /**
+   * `first`, `next`: the first and any later packet of a client. `forwarded`: what IPVS sends to a real server.
+   * `answer`: a response through NAT. `discovery`: an IPv6 neighbour solicitation. `error`: ICMP "too big" for a tunnel.
+   * `check`, `reply`: a health check, and what the real server sends back.
+   */
   readonly kind: 'first' | 'next' | 'forwarded' | 'answer' | 'discovery' | 'error' | 'check' | 'reply'
   /** The service; for discovery, it may be any of the VIP. */
   readonly service: BalancedService
@@ -143,9 +148,9 @@ export function listRemote(
 }
 
 /**
- * Returns the conntrack states of all packets after the first one.
- * IPVS takes them before their connection is confirmed, so each looks new.
- * With net.ipv4.vs.conntrack, connection tracking sees only one direction of DR and TUN.
+ * Returns the conntrack states that the later packets of a client may have; undefined if unknown.
+ * With net.ipv4.vs.conntrack, connection tracking sees both directions of NAT, but only one of DR and TUN.
+ * Without it, IPVS takes each packet before its connection is confirmed. So each is new, or invalid without tcp_loose.
  */
 function statesOfNext(
   method: BalancedServer['method'],
@@ -169,9 +174,10 @@ function followChecks(
   const link = on(links[address])
   const tcp = { family, protocol: 'tcp', mark: 0 }
   const request: Packet = { ...tcp, address, port: checked, out: link, states: ['new'], flags: ['syn'] }
-  // Any port of a client.
+  // 45000 stands for any ephemeral port of keepalived.
   const fromServer = { source: address, sourcePort: checked, port: 45_000, in: link }
   const reply: Packet = { ...tcp, ...fromServer, states: ['established'], flags: ['syn', 'ack'] }
+  // ICMPv6 type 136: the neighbour advertisement of the real server.
   const advertisement: Packet = { ...discovery, type: '136', in: link }
   return [
     ...(family === 6 && links[address] !== 'lo'

@@ -3,10 +3,16 @@ import { makeReporter } from '#core/finding.ts'
 import { ifClientsConnect, inferredOutage, lintAdvice, minorRisk } from '#core/rule-defaults.ts'
 import { firewallRefutation, firewallRules } from '#shared/firewall/rules.ts'
 
-/** The name of a case that a judge selects. */
+// Fields of a rule. `breaks`: the components that fail because of it. `explains`: the rules that it causes. `blames`: the kinds
+// of host settings behind it. `refutedBy`: the client connections that contradict it.
+
+/** A key of `cases` in a rule. A judge passes it to `report`, and the finding gets the state of that case. */
 export const forDroppedAdverts = 'for dropped adverts (but CRITICAL if a MASTER can send none)'
 
-/** Every new connection needs these packets. Others are optional: a neighbour may know the MAC already, and a rule may only drop data. */
+/**
+ * Working client connections only refute a finding about packets that every new connection needs (`first`, `forwarded`), and only
+ * if it claims that all clients fail (`isTotal`). Clients may connect although other kinds of packets are dropped.
+ */
 const refutedBy: Refutation = {
   ...firewallRefutation,
   if: ({ packets }, isTotal) => isTotal && (packets === 'first' || packets === 'forwarded'),

@@ -8,15 +8,15 @@ import type { RemoteDirectorFacts } from './facts.ts'
 const packets = 3
 const interval = 0.2
 /** The seconds to wait for a reply. A router looks for a host for three seconds before it reports that the host is unreachable. */
-const maxWait = 4
+const maxWaitSeconds = 4
 
 /** Milliseconds to find out whether a silent host answers ARP. */
-const looking = 1_500
+const arpProbeMs = 1_500
 
 /** Milliseconds in which a host that is up has answered its pings, without those in which this process is busy. */
 const pingMs = 1_000
 /**
- * The connection timeout in a hurry, so that the connection ends with the pings.
+ * The connection timeout with --ping-first if the check is one of many in a run (`isHurried`), so that it ends with the pings.
  * The kernel repeats a lost SYN after one and three seconds.
  */
 const hurriedSeconds = 3.1
@@ -31,7 +31,7 @@ export async function gatherRemote(
   const port = options.port ?? directorDefaults.port
   const family = chosenFamily(options)
   const endpoint = { host: target, port, family }
-  const seconds = Math.max(1, Math.min(maxWait, Math.floor(timeout - 0.5)))
+  const seconds = Math.max(1, Math.min(maxWaitSeconds, Math.floor(timeout - 0.5)))
   const connect = (until = deadline) => {
     if (!options.nrpe && port !== directorDefaults.nrpePort) return probes.tcp({ target: endpoint }, until)
     return probes.tcp(buildNrpeVersionRequest(endpoint), withinSeconds(seconds, until))
@@ -48,9 +48,10 @@ export async function gatherRemote(
   const own = await findCheckedLocalVip(ping.ok ? ping.value.address : undefined, probes, deadline)
   if (tcp === undefined) return { ping, port, own }
   const facts = { ping, port, own, connection: connectionOf(tcp) }
+  // If neither ping nor TCP got any response, the first hop shows whether the director or the network of this host is at fault.
   const address = ping.ok && ping.value.received === 0 ? (ping.value.address ?? target) : undefined
   const isSilent = !tcp.ok && tcp.connection === undefined && tcp.kind !== 'refused'
-  if (address === undefined || !isSilent || remaining(deadline) < looking) return facts
+  if (address === undefined || !isSilent || remaining(deadline) < arpProbeMs) return facts
   return { ...facts, firstHop: await findFirstHop(address) }
 }
 
@@ -59,8 +60,8 @@ function isAnswered(ping: RemoteDirectorFacts['ping']): boolean {
 }
 
 /**
- * Returns the result of the TCP connection alone. The port is open even if the agent does not respond.
- * Its own services report that.
+ * Returns the result of the TCP connection alone. The port counts as open even if NRPE does not respond on it:
+ * the services that use NRPE report that.
  */
 function connectionOf(tcp: Outcome<TcpReply>): RemoteDirectorFacts['connection'] {
   const reached = ({ address, connectMs }: ConnectionFacts) => success({ address, connectMs })

@@ -30,18 +30,20 @@ export function judgeRemote(
 function judgeHost(facts: RemoteDirectorFacts, host: string): Finding {
   const { ping, connection, port, firstHop } = facts
   const rta = ping.ok && ping.value.rta !== undefined ? ` (${formatNumber(ping.value.rta)} ms)` : ''
+  // With --ping-first, there is no connection if ping was answered.
   if (connection === undefined) return state('OK', `${host} answers ping${rta}`)
   const about = { host: parseAddress(host)?.text ?? host }
   const name = hostAt(about.host, host)
   const answersPing = ping.ok && ping.value.received > 0
   const refuses = !connection.ok && connection.kind === 'refused'
-  const notAsked = [ping, connection].flatMap(each => {
+  // Probes that failed on this host, for example without a permission or an address. They say nothing about the director.
+  const localFailures = [ping, connection].flatMap(each => {
     if (each.ok || isPeersFault(each.kind)) return []
     const facts = { about, values: { reason: each.kind }, actions: each.hint }
     return report('cannot-ask', say`cannot check ${name}: ${each.text}`, facts)
   })
   if (!answersPing && !connection.ok && !refuses) {
-    if (notAsked[0] !== undefined) return notAsked[0]
+    if (localFailures[0] !== undefined) return localFailures[0]
     const blame =
       !ping.ok && ping.kind === 'unreachable'
         ? { text: say`${name} could not be pinged: ${ping.text}`, hint: ping.hint }
@@ -71,7 +73,7 @@ function judgeHost(facts: RemoteDirectorFacts, host: string): Finding {
       ? []
       : [reportSilence(name, about, facts, refuses)]),
     ...(connection.ok || !isPeersFault(connection.kind) ? [] : [reportPort(name, about, port, connection)]),
-    ...notAsked,
+    ...localFailures,
   ]
   const [first, ...others] = problems
   if (first === undefined) return state('OK', `${host} answers ping${rta}, port ${port} is open`)

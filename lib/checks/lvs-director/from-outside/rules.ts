@@ -3,6 +3,8 @@ import { makeReporter } from '#core/finding.ts'
 import { majorRisk, minorRisk, unknownRuleDefaults } from '#core/rule-defaults.ts'
 import { askedItselfAsHost } from '#shared/ping/rules.ts'
 
+// Fields of a rule. `shows`: the component whose failure it reports. `breaks`: the components that fail because of it.
+
 const silentHost = {
   ...majorRisk,
   shows: 'reach',

@@ -19,9 +19,12 @@ import type { ExpectedFacts } from '../facts.ts'
 import { countServers } from '../sentences.ts'
 import type { IpvsFacts, SettingsFacts } from './facts.ts'
 
-const socketLimit = 64 * 1024 * 1024
+const maxSocketTableBytes = 64 * 1024 * 1024
 
-/** Reads the IPVS table. Only the summary in `ipvs` goes into the facts, because the table itself is too long. */
+/**
+ * Reads the IPVS table. Only the summary in `ipvs` goes into the facts, because the table itself is too long.
+ * @param place a pid in its network namespace; undefined for that of the check; `unseen` if no process is in `namespace`
+ */
 export async function gatherTable(
   place: TableLocation,
   namespace: string | undefined,
@@ -50,6 +53,7 @@ export async function gatherTable(
   return { ipvs, table: table.value.table }
 }
 
+/** Finds the running sync daemons (master, backup) by their UDP sockets. Group and port default to those of the kernel. */
 export async function gatherSyncDaemons(
   { group = '224.0.0.81', port = 8848 }: NonNullable<ExpectedFacts['syncDaemon']>,
   pid: number | undefined,
@@ -57,7 +61,7 @@ export async function gatherSyncDaemons(
 ): Promise<Outcome<readonly SyncRole[]>> {
   const net = netDirectory(pid)
   const path = `${net}/${familyOf(group) === 6 ? 'udp6' : 'udp'}`
-  const content = await readKernelFile(path, socketLimit, formats.sockets, probes)
+  const content = await readKernelFile(path, maxSocketTableBytes, formats.sockets, probes)
   return content.ok ? success(findSyncDaemons(content.value, group, port)) : content
 }
 
@@ -69,14 +73,14 @@ export async function gatherSettings(
 ): Promise<SettingsFacts> {
   // /proc/sys/net always shows the network namespace of the reader.
   if (place !== undefined) return { elsewhere: true }
-  const askIf = async (number: number | undefined, ...words: readonly string[]) =>
+  const readIfAny = async (number: number | undefined, ...words: readonly string[]) =>
     (number ?? 0) > 0 ? readSysctl(['net', ...words], probes) : undefined
   const conntrack = await readConntrack(probes)
   return {
-    forward4: await askIf(expected?.natServers[4], 'ipv4', 'ip_forward'),
-    forward6: await askIf(expected?.natServers[6], 'ipv6', 'conf', 'all', 'forwarding'),
-    expireNodest: await askIf(countServers(expected), 'ipv4', 'vs', 'expire_nodest_conn'),
-    expireQuiescent: await askIf(expected?.lingering?.length, 'ipv4', 'vs', 'expire_quiescent_template'),
+    forward4: await readIfAny(expected?.natServers[4], 'ipv4', 'ip_forward'),
+    forward6: await readIfAny(expected?.natServers[6], 'ipv6', 'conf', 'all', 'forwarding'),
+    expireNodest: await readIfAny(countServers(expected), 'ipv4', 'vs', 'expire_nodest_conn'),
+    expireQuiescent: await readIfAny(expected?.lingering?.length, 'ipv4', 'vs', 'expire_quiescent_template'),
     conntrackCount: conntrack?.count,
     conntrackMax: conntrack?.max,
   }

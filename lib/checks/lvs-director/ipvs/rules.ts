@@ -4,7 +4,11 @@ import { ifClientsConnect, inferredOutage, minorRisk, unknownRuleDefaults } from
 import { kernelRules } from '#shared/kernel/rules.ts'
 import { softerCases } from '../downgrade-cases.ts'
 
-/** The name of a case that a judge selects. */
+// Fields of a rule. `shows`: the component whose failure it reports. `breaks`: the components that fail because of it.
+// `explains`: the rules that it causes. `blames`: the kinds of host settings behind it. `refutedBy`: the client connections that
+// contradict it.
+
+/** A key of `cases` in a rule. A judge passes it to `report`, and the finding gets the state of that case. */
 export const ifValueUnknown = 'if the check cannot read the current value'
 
 /** The rules for the IPVS table, the sync daemon and the settings of the kernel. */

@@ -21,12 +21,14 @@ export interface LogFacts {
   readonly lines: number
   /** The time since which the log is complete, in milliseconds since the epoch. */
   readonly completeSince: number | undefined
+  /** The log has lines before these times, but too many to read. */
   readonly cutAt?: LogReadResult['cutAt']
   readonly gap?: LogGap
   /** Set if the lines about roles and lasting faults are complete since the start of keepalived, although others may be missing. */
   readonly hasStart?: true
   /** Set for a log file. Unlike the journal, it does not show who has written a line. */
   readonly isFile?: true
+  /** False if the log has no line of keepalived at all. */
   readonly knowsKeepalived: boolean
   readonly unread: readonly UnreadLogPart[]
   /** Why nobody writes the log any more. Then the log shows no states. */

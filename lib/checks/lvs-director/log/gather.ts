@@ -34,6 +34,7 @@ import { type DirectorOptions, directorDefaults } from '../options.ts'
 import { locateVips, roleOf } from '../roles/vip-locations.ts'
 import type { FlappingServer, IdleTime, InstanceLog, LogFacts } from './facts.ts'
 
+// The maximum lengths of lists, so that a huge log gives small facts.
 const keptLogErrors = 50
 const keptReloads = 20
 const keptCauses = 4
@@ -44,13 +45,13 @@ const keptServers = 1_000
 /**
  * Reads the log since the start of keepalived, to find the last role of each instance and the log errors that last. Other
  * errors and changes of role only count within --since.
- * @param present the time, and the adverts and interfaces of the instances
+ * @param context the current time, and the adverts and interfaces of the instances
  * @param started start of keepalived, in milliseconds since the epoch
  * @param selectAdopted selects the harmless ones among the lines about existing IPVS entries
  */
 export async function gatherLog(
   options: DirectorOptions,
-  present: LogAnalysisContext,
+  context: LogAnalysisContext,
   started: number | undefined,
   owner: LogOwner & { readonly instances?: readonly SeenInstance[] },
   lastRun: LastRun | undefined,
@@ -58,25 +59,27 @@ export async function gatherLog(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Outcome<LogFacts>> {
-  const from = present.now - (options.since ?? directorDefaults.since) * 1000
+  const from = context.now - (options.since ?? directorDefaults.since) * 1000
+  // `from` is the beginning of --since. The reading begins there, or 5 s before the start of keepalived if that is earlier.
   const since = Math.min(from, (started ?? from) - 5_000)
   const { log: file } = options
   const { running, instances = [] } = owner
   const request = { since, needed: from, kernel: true, file, lastRun }
   const reading = await readLogOf(owner, request, probes, deadline)
   if (!reading.ok) return reading
+  // Set if nobody writes the log any more, for example because its disk is full.
   const silence = await findLoggingFailure(reading.value, running, started, probes, deadline)
   const log =
     silence === undefined && running !== undefined && started !== undefined
-      ? await addDeletedLines(reading.value, { running, started, now: present.now, instances, file }, probes)
+      ? await addDeletedLines(reading.value, { running, started, now: context.now, instances, file }, probes)
       : reading.value
-  if (file !== undefined) noteLateFile(log, Math.max(from, started ?? present.now), probes)
+  if (file !== undefined) noteShortLogFile(log, Math.max(from, started ?? context.now), probes)
   const existing = log.lines.filter(({ text, time = from }) => time >= from && entryExists.test(text))
   const harmless = new Set(existing.length === 0 ? [] : await selectAdopted(existing))
   const begun = Math.min(started ?? since, log.started ?? Number.POSITIVE_INFINITY)
-  const digested = summarizeDirectorLog(log, from, begun, present, harmless)
+  const digested = summarizeDirectorLog(log, from, begun, context, harmless)
   if (silence === undefined && lastRun?.isSearched && running) noteUnknownRoles(digested, instances, probes)
-  const facts = running === undefined ? keepFatalErrors(digested, log.lines, from, present) : digested
+  const facts = running === undefined ? keepFatalErrors(digested, log.lines, from, context) : digested
   return success(silence === undefined ? facts : { ...forgetStates(facts), silence })
 }
 
@@ -84,7 +87,7 @@ export async function gatherLog(
  * Notes a gap for a log file that has no lines of keepalived and begins too late.
  * It may be a new one after a rotation, or the wrong one.
  */
-function noteLateFile(log: LogReadResult, expected: number, probes: Probes): void {
+function noteShortLogFile(log: LogReadResult, expected: number, probes: Probes): void {
   if (log.knowsKeepalived || log.gap !== undefined || (log.completeSince ?? 0) <= expected) return
   const text = `${log.from} has no line of keepalived, and covers only a part of --since`
   const hint = [fix('If keepalived writes to another log, name that with --log FILE')]
@@ -114,7 +117,7 @@ export function listSeenInstances(
   })
 }
 
-const fatal = ['gave-up', 'service-failed']
+const fatalErrorIds = ['gave-up', 'service-failed']
 
 /**
  * For a keepalived that is not running, keeps the errors that ended it.
@@ -124,9 +127,9 @@ function keepFatalErrors(
   facts: LogFacts,
   lines: readonly LogLine[],
   from: number,
-  present: LogAnalysisContext,
+  context: LogAnalysisContext,
 ): LogFacts {
-  const reasons = findLogErrors(lines, present).filter(({ id }) => fatal.includes(id))
+  const reasons = findLogErrors(lines, context).filter(({ id }) => fatalErrorIds.includes(id))
   const old = reasons.filter(({ id }) => !facts.troubles.some(trouble => trouble.id === id))
   const lasting = facts.lasting?.filter(
     ({ id, time = from }) => time >= from || (reasons.length > 0 && id.startsWith('config-')),
@@ -148,19 +151,22 @@ function forgetStates(facts: LogFacts): LogFacts {
   return { ...facts, instances, tracking: undefined, lasting: [], completeSince: undefined }
 }
 
-/** Reduces the lines of a log to facts of limited size: errors, changes of role, reloads and flapping servers. */
+/**
+ * Reduces the lines of a log to facts of limited size: errors, changes of role, reloads and flapping servers.
+ * `from` is the beginning of --since and `started` the start of keepalived, both in milliseconds since the epoch.
+ */
 export function summarizeDirectorLog(
   reading: LogReadResult,
   from: number,
   started: number,
-  present: LogAnalysisContext,
+  context: LogAnalysisContext,
   harmless: ReadonlySet<LogLine> = new Set(),
 ): LogFacts {
   const lines = withoutAbortedStarts(reading.lines.filter(line => !isCrashOfOtherProgram(line, reading)))
   // A line without a time belongs to the line before it.
   const first = lines.findIndex(({ time }) => time !== undefined && time >= from)
   const recent = first < 0 ? lines.filter(({ time }) => time === undefined) : lines.slice(first)
-  const logErrors = findLogErrors(lines, present, new Set(recent).difference(harmless))
+  const logErrors = findLogErrors(lines, context, new Set(recent).difference(harmless))
   const repeated = findRepeatedLines(recent)
   return {
     from: reading.from,
@@ -176,7 +182,7 @@ export function summarizeDirectorLog(
     troubles: logErrors.filter(({ lasts }) => lasts !== true).slice(0, keptLogErrors),
     lasting: logErrors.filter(({ lasts }) => lasts === true).slice(0, keptLogErrors),
     repeated: repeated.length === 0 ? undefined : repeated,
-    instances: digestRoles(lines, from, started, present),
+    instances: digestRoles(lines, from, started, context),
     tracking: followTracking(lines, started),
     reloads: findReloads(lines).slice(-keptReloads),
     restless: findFlappingServers(findServerChanges(recent), lines),
@@ -280,8 +286,8 @@ const keptSteps = 2_000
 const slack = 2_000
 
 /**
- * Reads the whole log to know the first role of each instance. Changes without a time do not count.
- * @param from the beginning of --since
+ * Returns the last role of each instance, and its changes of role since `from`, the beginning of --since.
+ * It needs the whole log to recognize the first role after a start, which is not a change. Changes without a time do not count.
  */
 function digestRoles(
   lines: readonly LogLine[],
@@ -319,6 +325,7 @@ function digestRoles(
   })
 }
 
+/** Returns since when an instance has not been MASTER; undefined if it is MASTER, or has logged no role. */
 function findIdle(steps: readonly RoleChange[]): IdleTime | undefined {
   const roles = steps.filter(({ to }) => to !== undefined)
   const at = roles.findLastIndex(({ to }) => to === 'MASTER')

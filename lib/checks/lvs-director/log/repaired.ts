@@ -1,4 +1,4 @@
-/** Ends the log errors whose repair this host shows. Other events count for the whole of --since. */
+/** Removes log errors from the facts once the live state of this host shows their repair. Others count for all of --since. */
 
 import type { Table, TableService } from '@lvs/host/ipvs'
 import type { Model } from '@lvs/host/keepalived-conf'
@@ -6,10 +6,13 @@ import { aboutLogError, type LogError } from '@lvs/host/log'
 import { success, valueIfOk } from '@lvs/host/probes'
 import type { LocalDirectorFacts } from '../facts.ts'
 
-/** The kernel repeats the message of a fault that lasts within so many milliseconds. */
-const repetition = 6_000
+/** The kernel repeats the message of a lasting fault within so many milliseconds. A younger error is always kept. */
+const repeatMs = 6_000
 
-/** @param ignoresEmptyPools also removes the errors about virtual servers without a usable real server */
+/**
+ * Returns the facts without the repaired errors in `log.troubles`, the errors within --since.
+ * @param ignoresEmptyPools also removes the errors about virtual servers without a usable real server
+ */
 export function withoutRepaired(
   facts: LocalDirectorFacts,
   table?: Table,
@@ -33,6 +36,7 @@ export function withoutRepaired(
       case 'sync-daemon-failed':
         return !!valueIfOk(facts.syncDaemons)?.length
       case 'conntrack-full':
+        // Repaired if the limit of the table was raised after the last message.
         return (facts.losses?.raisedAgo ?? Infinity) * 1000 < ageOf(error)
       default:
         return false
@@ -44,12 +48,12 @@ export function withoutRepaired(
       table?.services.get(key)?.servers.every(({ weight }) => weight === 0),
     )
   const troubles = log.troubles
-    .filter(each => ageOf(each) < repetition || !isRepaired(each))
+    .filter(each => ageOf(each) < repeatMs || !isRepaired(each))
     .filter(each => !(ignoresEmptyPools && isOfEmptyPool(each)))
   return { ...facts, log: success({ ...log, troubles }) }
 }
 
-/** A scheduler that hashes may choose a real server with the weight 0, and then refuses the client. */
+/** True if a virtual server can take any client. With sh, dh or mh, no real server may have weight 0: the hash may choose it. */
 function canServe(service: TableService | undefined): boolean {
   const usable: number = service?.servers.filter(({ weight }) => weight > 0).length ?? 0
   return usable > 0 && (usable === service?.servers.length || !/^[sdm]h$/.test(service?.scheduler ?? ''))

@@ -2,6 +2,9 @@ import { type CausalLinks, declareValues, type Rules } from '@lvs/host/findings'
 import { makeReporter } from '#core/finding.ts'
 import { lintAdvice, unknownRuleDefaults } from '#core/rule-defaults.ts'
 
+// Fields of a rule. `shows`: the component whose failure it reports. `breaks`: the components that fail because of it.
+// `explains`: the rules that it causes. `blames`: the kinds of host settings behind it.
+
 function linkAll(links: CausalLinks, ...ids: readonly string[]): Record<string, CausalLinks> {
   return Object.fromEntries(ids.map(id => [id, links]))
 }
@@ -62,7 +65,7 @@ const logErrorLinks: Readonly<Record<string, CausalLinks>> = {
   ),
 }
 
-/** The name of a case that a judge selects. */
+/** A key of `cases` in a rule. A judge passes it to `report`, and the finding gets the state of that case. */
 export const ifRemovedRarely = 'if the real server was removed fewer than four times'
 
 /** The rules for what only the log of keepalived and the kernel shows. */

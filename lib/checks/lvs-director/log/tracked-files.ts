@@ -31,7 +31,9 @@ export async function addTrackedFiles(
   let left = maxFiles
   for (const instance of log.instances) {
     const isTouched =
-      instance.last?.to === 'FAULT' || instance.priority !== undefined || instance.steps?.some(isUnlogged)
+      instance.last?.to === 'FAULT' ||
+      instance.priority !== undefined ||
+      instance.steps?.some(hasUnnamedCause)
     const trackers = (isTouched ? (trackersOf.get(instance.instance) ?? []) : [])
       .filter(({ kind, ignoredFor }) => kind === 'file' && ignoredFor === undefined)
       .slice(0, left)
@@ -57,7 +59,7 @@ async function readTracked(
   ])
   if (!content.ok || !about.ok) return []
   const text = content.value.toString('latin1')
-  // keepalived reads 010 and 0x10 as C does, and any other text as 0.
+  // keepalived reads 010 and 0x10 as octal and hex; the check skips such a file. Text that is not a number counts as 0.
   if (/^\s*[+-]?0[\dx]/i.test(text)) return []
   const value = Number.parseInt(text, 10) || 0
   const isFault = (value !== 0) !== (isReversed === true)
@@ -65,25 +67,27 @@ async function readTracked(
   return [{ name, path, value, offset, modified: about.value.modified }]
 }
 
-function isUnlogged({ to, cause, isUpset: isDisruption }: RoleChange): boolean {
+/** True for a disruption whose log lines name no tracker: a lower priority, or the FAULT state without a logged cause. */
+function hasUnnamedCause({ to, cause, isUpset: isDisruption }: RoleChange): boolean {
   return isDisruption && (cause.kind === 'priority' || (cause.kind === 'unlogged' && to === 'FAULT'))
 }
 
+/** Blames such disruptions on a file if no other has changed since the first one. `faulty` causes the present FAULT state. */
 function nameFiles(
   log: InstanceLog,
   files: readonly TrackedFile[],
   faulty: TrackedFile | undefined,
 ): InstanceLog {
   const { steps, idle } = log
-  const began = steps?.find(isUnlogged)?.time ?? Infinity
+  const began = steps?.find(hasUnnamedCause)?.time ?? Infinity
   const [changed, ...others] = files.filter(({ modified }) => modified >= began - slack)
   const explain = (step: RoleChange): RoleChange => {
-    if (!isUnlogged(step) || changed === undefined || others.length > 0) return step
+    if (!hasUnnamedCause(step) || changed === undefined || others.length > 0) return step
     // Every other tracker logs its change. But a lost address also causes the FAULT state.
     const text = step.to === 'FAULT' ? 'probably reported a fault' : 'lowered the priority'
     return { ...step, cause: { ...blame(changed, text), detail: step.cause.detail } }
   }
-  const isFaulty = faulty !== undefined && idle !== undefined && isUnlogged(idle.last)
+  const isFaulty = faulty !== undefined && idle !== undefined && hasUnnamedCause(idle.last)
   return {
     ...log,
     files,

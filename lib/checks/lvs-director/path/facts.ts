@@ -62,14 +62,14 @@ export interface FullService extends FullServer {
 
 /** The minimum number of unanswered connections for a problem. Fewer may be by chance. */
 export const minUnanswered = 3
-/** The same minimum if other real servers have answered the same clients at that time. Chance is then less likely. */
+/** The lower minimum if a control rules out chance: for example, other real servers have answered the same clients meanwhile. */
 export const minUnansweredWithControl = 2
 
 /** The connections of clients to one virtual server. */
 export interface VirtualAnswers {
   /** `192.0.2.10:80` */
   readonly virtual: string
-  /** The number of clients without a response, of those that had one before. 0 shortly after the last response. */
+  /** The number of clients that had a response before, but get none any more. 0 shortly after the last response. */
   readonly regulars: number
   /** One such client, even if `regulars` is 0. */
   readonly regular?: string
@@ -156,13 +156,14 @@ export interface MtuRejections extends Bottleneck {
 export const minRejectedPackets = 5
 
 /**
- * True if the senders of rejected packets do not send smaller ones.
- * A sender that gets the ICMP error sends the same bytes again, so at least as many bytes pass.
+ * True if most ICMP errors are about large packets, and their senders do not send smaller ones.
+ * A sender that gets the error sends the same bytes again, so at least as many bytes would pass. 0.75 leaves a margin.
  */
 export function isNotResent({ errors, rejected, passed, mtu }: MtuRejections): boolean {
   return rejected > errors / 2 && passed < 0.75 * rejected * mtu
 }
 
+/** The connections of the clients of one virtual server to one real server. */
 export interface ServerAnswers {
   readonly address: string
   /** Its port in the table. With NAT, it may differ from that of the VIP. */
@@ -290,6 +291,7 @@ export interface ListedServer {
   readonly uses?: number
 }
 
+/** A real server with DR that is behind a router, so that the packets of clients do not reach it. */
 export interface OffLink extends Pick<ListedServer, 'address' | 'of'> {
   readonly gateway: string
   /** True if the gateway has answered as a router. Otherwise it may be the real server itself. */

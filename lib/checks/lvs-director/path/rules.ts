@@ -5,9 +5,13 @@ import { mayBeFirewall } from '#shared/firewall/facts.ts'
 import { kernelRules } from '#shared/kernel/rules.ts'
 import { softerCases } from '../downgrade-cases.ts'
 
+// Fields of a rule. `shows`: the component whose failure it reports. `breaks`: the components that fail because of it.
+// `explains`: the rules that it causes. `blames`: the kinds of host settings behind it. `refutedBy`: the client connections that
+// contradict it.
+
 const hiddenCauses = mayBeFirewall('check_lvs_director --firewall')
 
-// The names of cases that a judge selects.
+// Keys of `cases` in the rules. A judge passes one to `report`, and the finding gets the state of that case.
 export const ifServesAllItself = 'if backup_only makes this director serve all clients itself'
 export const ifOneClient = 'if only one client is affected'
 export const ifOnlyNetworkKnown = 'if the check only knows the network of the senders'

@@ -25,6 +25,7 @@ export interface StoppedProgram {
   readonly program: string
   /** systemd has a service with its name. */
   readonly hasUnit: boolean
+  /** Why systemd does not start that service at boot. */
   readonly unstarted?: BootStartBlocker
 }
 

@@ -4,6 +4,9 @@ import { makeReporter } from '#core/finding.ts'
 import { inferredOutage, lintAdvice, majorRisk, minorRisk, unknownRuleDefaults } from '#core/rule-defaults.ts'
 import { softerCases } from '../downgrade-cases.ts'
 
+// Fields of a rule. `shows`: the component whose failure it reports. `breaks`: the components that fail because of it.
+// `explains`: the rules that it causes. `blames`: the kinds of host settings behind it.
+
 interface ScriptValues {
   readonly seconds?: number
   readonly isFault?: boolean

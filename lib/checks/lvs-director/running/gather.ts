@@ -87,6 +87,7 @@ export async function addRunningFacts(
   return Object.keys(running).length === 0 ? facts : { ...facts, running }
 }
 
+/** True if a route, a sysctl, a firewall mark or a firewall rule suggests that clients cannot get through. */
 async function seemsBlocked({
   network,
   settings,
@@ -113,6 +114,7 @@ async function seemsBlocked({
   )
 }
 
+/** Reads the IPVS connections twice, and counts the new ones of other hosts that got a response. */
 async function watchConnections(
   table: Table,
   probes: Probes,

@@ -22,6 +22,7 @@ export function reconcileWithKernel(findings: readonly Finding[], { facts }: Dir
  */
 function reconcileWithTable(finding: Finding, withOtherMethod: ReadonlySet<string>): Finding {
   const rules: Rules = directorRules
+  // Only rules that depend on the forwarding method have `ifOtherMethod`, such as `would use DR behind a router`.
   const risk: string | undefined = rules[finding.rule ?? '']?.ifOtherMethod
   const { realServers = [] } = finding.about ?? {}
   const isContradicted: boolean = realServers.length > 0 && withOtherMethod.isSupersetOf(new Set(realServers))

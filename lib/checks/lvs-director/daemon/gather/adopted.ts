@@ -26,22 +26,24 @@ export async function selectAdopted(
   const { source, services } = found.value.table
   const drift = compare(model, { source, services: [...services.values()], hz })
   const inconsistent = new Set(drift.inconsistentTimeouts)
-  const sound = drift.services.filter(
-    service => hasOwnSettings(service) && !inconsistent.has(service.expected.service),
+  const asConfigured = drift.services.filter(
+    service => isAsConfigured(service) && !inconsistent.has(service.expected.service),
   )
-  const names = new Set(sound.map(({ expected }) => formatLoggedService(expected.service)))
-  const areAllSound = sound.length === drift.services.length && !drift.excess
+  const names = new Set(asConfigured.map(({ expected }) => formatLoggedService(expected.service)))
+  // `excess`: the configuration has more virtual servers than were compared.
+  const areAllAsConfigured = asConfigured.length === drift.services.length && !drift.excess
   return lines.filter(({ text }) => {
     const name = entryExists.exec(text)?.[1]
-    return name === undefined ? areAllSound : names.has(name)
+    return name === undefined ? areAllAsConfigured : names.has(name)
   })
 }
 
 /**
- * True if a virtual server is as keepalived would set it up. A missing real server is the work of its health check.
- * But weight 0 and a sorry server may be left from before.
+ * True if a virtual server in the table is as keepalived would set it up. A real server may be missing, because a failed health
+ * check removes it. But a real server that differs or is not configured (`strays`), or a sorry server in use beside working real
+ * servers, may be left from an earlier run.
  */
-function hasOwnSettings(service: ServiceDrift): boolean {
+function isAsConfigured(service: ServiceDrift): boolean {
   const { found, differences, strays, sorry, pairs } = service
   if (found === undefined || differences.length > 0 || strays.length > 0) return false
   if ((sorry?.weight ?? 0) > 0 && countUp(service) > 0) return false

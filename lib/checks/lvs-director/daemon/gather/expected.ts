@@ -1,3 +1,5 @@
+/** Finds and reads keepalived.conf, and reduces it to `ExpectedFacts`: what the check expects on this director. */
+
 import { formatService } from '@lvs/host/addresses'
 import { defaultConfigs, type Keepalived } from '@lvs/host/keepalived'
 import {
@@ -29,7 +31,10 @@ import { listServices } from '../../firewall/gather/gather.ts'
 import type { DirectorOptions } from '../../options.ts'
 import { listRealServers } from '../../path/gather/real-servers.ts'
 
-/** Reads what the check needs from keepalived.conf, without passwords and arguments of scripts. */
+/**
+ * Reads what the check needs from keepalived.conf, without passwords and arguments of scripts.
+ * @param withServices also lists each balanced address and port, which only the analysis of the firewall needs
+ */
 export async function readExpected(
   { sources, configId }: ConfigFiles,
   { model, parsed }: ReadConfig,
@@ -152,6 +157,7 @@ interface GatheredConfig {
   readonly judged?: JudgedConfig
 }
 
+/** For --no-keepalived: the expected virtual servers are those that a rules file or another program provides. */
 export async function gatherWithoutKeepalived(
   withServices: boolean,
   probes: Probes,
@@ -172,6 +178,7 @@ export async function gatherWithoutKeepalived(
   return { expected: success(addOthers(nothing, model.virtualServers, withServices)), model }
 }
 
+/** Reads keepalived.conf. After an edit without a reload, the loaded version counts if an earlier run has saved it. */
 export async function gatherExpected(
   located: Outcome<ConfigLocation>,
   options: DirectorOptions,
@@ -187,6 +194,7 @@ export async function gatherExpected(
   if (!read.ok) return { expected: read }
   const { model, edit } = await findLoadedModel(located.value, read.value.model, options, probes, deadline)
   const loaded: ReadConfig = { ...read.value, model }
+  // `edit` is a change that waits for a reload. Its `changes` are only known if `model` is the saved, loaded version.
   const isAsLoaded = edit === undefined || edit.changes !== undefined || undefined
   const others =
     model.instances.length > 0 ? await listOtherServers({ model, running }, probes, deadline) : []

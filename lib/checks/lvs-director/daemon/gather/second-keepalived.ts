@@ -30,7 +30,7 @@ export async function findSecondKeepalived(
     const shared = listClaims(theirs.value, other.arguments.only).map((claim, kind) =>
       claim.filter(name => own[kind]?.includes(name)),
     )
-    // One VIP that both have says more than the VRID that comes with it.
+    // Only the first kind with a match is kept: a shared VIP says more than the VRID that comes with it.
     return success(shared.find(each => each.length > 0) ?? [])
   }
   return {

@@ -6,6 +6,7 @@ import { adviseLoad } from '#shared/loaded-config/pending-edit.ts'
 import type { DirectorView } from '../../director-view.ts'
 import { report } from '../rules.ts'
 
+/** Reports a keepalived.conf that is unreadable, empty, not the file that keepalived uses, or changed but not loaded. */
 export function judgeConfig(view: DirectorView): Finding[] {
   if (view.facts.needsNoKeepalived) return []
   return [...(judgeNextBoot(view) ?? judgeOldCopy(view)), ...judgeFile(view)]

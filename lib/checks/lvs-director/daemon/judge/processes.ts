@@ -21,6 +21,7 @@ import { judgeLeftoverVips } from '../../roles/judge/vips.ts'
 import { heldVipsOf } from '../../roles/vip-locations.ts'
 import { report } from '../rules.ts'
 
+/** Reports whether keepalived runs, and processes of it that are suspended, missing or were restarted. */
 export function judgeProcesses(view: DirectorView): Finding[] {
   const { facts, keepalived } = view
   if (facts.needsNoKeepalived) return []
@@ -35,6 +36,10 @@ export function judgeProcesses(view: DirectorView): Finding[] {
   return problems.length > 0 ? problems : [describeRunning(view, keepalived)]
 }
 
+/**
+ * Reports that keepalived does not run. The search may have found a stale pid file (`leftBehind`), a keepalived with another
+ * configuration file (`apart`), or one in another network namespace (`elsewhere`).
+ */
 function reportAbsence(view: DirectorView, reading: KeepalivedSearchResult): Finding {
   const { leftBehind, apart, elsewhere: [other] = [] } = reading
   const file = view.options['pid-file']
@@ -64,7 +69,7 @@ function hintToStart(view: DirectorView, other: number | undefined): Action[] {
   if (hasLogError(view, 'gave-up'))
     return [inspect('Find the error', daemon.lint), runAfter('Fix it, then', daemon.start)]
   const start = runCommand(daemon.start)
-  if (other === undefined && mayHaveNone(view))
+  if (other === undefined && mayNotUseKeepalived(view))
     return [start, fix('If another program fills the IPVS table of this director, use --no-keepalived')]
   if (other === undefined) return [start, inspect('Find out why it ended', daemon.log('-n 50'))]
   const enter = `nsenter -t ${other} -n check_lvs_director`
@@ -72,12 +77,13 @@ function hintToStart(view: DirectorView, other: number | undefined): Action[] {
 }
 
 /** True if the director may not use keepalived: the IPVS table has virtual servers, although keepalived.conf does not exist. */
-function mayHaveNone({ facts: { expected, ipvs } }: DirectorView): boolean {
+function mayNotUseKeepalived({ facts: { expected, ipvs } }: DirectorView): boolean {
   return !expected.ok && expected.kind === 'missing' && ipvs?.ok === true && ipvs.value.services > 0
 }
 
-function hasLogError({ log }: DirectorView, expected: string): boolean {
-  return [...(log?.troubles ?? []), ...(log?.lasting ?? [])].some(({ id }) => id === expected)
+/** True if the log has an error with this id, either within --since (`troubles`) or as a fault that lasts. */
+function hasLogError({ log }: DirectorView, errorId: string): boolean {
+  return [...(log?.troubles ?? []), ...(log?.lasting ?? [])].some(({ id }) => id === errorId)
 }
 
 /**
@@ -151,9 +157,9 @@ function judgeMissing(view: DirectorView, { children, arguments: given }: Keepal
 }
 
 /** Seconds from the end of a child to its next start; the log is exact to a second. */
-const respawn = 3
+const respawnSeconds = 3
 /** Seconds until all children run after a start or a reload. */
-const startUp = 10
+const startUpSeconds = 10
 
 /** Reports restarted child processes. One that is much younger than its parent was restarted, unless a reload has started it. */
 function judgeRestarted({ facts, options, log }: DirectorView, { parent, children }: Keepalived): Finding[] {
@@ -165,11 +171,16 @@ function judgeRestarted({ facts, options, log }: DirectorView, { parent, childre
     const born = facts.now / 1000 - age
     const isNear = (time: number | undefined, seconds: number) =>
       time !== undefined && Math.abs(time / 1000 - born) < seconds
-    const later = child.started - parent.started
+    const secondsAfterParent = child.started - parent.started
     // Soon after the start of keepalived, only the log distinguishes a restart from the first start.
-    if (later < 1 || (later < startUp && !isNear(died?.time, respawn))) return []
+    if (
+      secondsAfterParent < 1 ||
+      (secondsAfterParent < startUpSeconds && !isNear(died?.time, respawnSeconds))
+    )
+      return []
     if (age > (options.since ?? directorDefaults.since)) return []
-    if (died === undefined && log?.reloads.some(({ time }) => isNear(time, startUp)) === true) return []
+    if (died === undefined && log?.reloads.some(({ time }) => isNear(time, startUpSeconds)) === true)
+      return []
     const name = child.role === undefined ? 'a child' : `its ${names[child.role]}`
     const reason = died === undefined ? '' : say`: ${died.text}`
     const text = say`keepalived restarted ${name} process ${describeAge(age)} ago${reason}`

@@ -7,8 +7,9 @@ import type { DirectorView } from '../../director-view.ts'
 import { ifSecondFileUnknown, report } from '../rules.ts'
 
 /** Seconds that a restart may take: the old keepalived ends while the new one starts. */
-const restart = 10
+const restartSeconds = 10
 
+/** Reports other keepaliveds in this network namespace that manage the same VIPs, virtual servers or VRIDs (`shared`). */
 export function judgeSecondKeepalived({ facts }: DirectorView): Finding[] {
   const { own, others = [] } = facts.rivals ?? {}
   if (own === undefined || !facts.uptime.ok) return []
@@ -27,7 +28,7 @@ export function judgeSecondKeepalived({ facts }: DirectorView): Finding[] {
   if (same.length === 0) return unknown
   const all = [own, ...same].toSorted((one, other) => rank(one) - rank(other) || one.started - other.started)
   const youngest = Math.min(...all.map(({ started }) => uptime - started))
-  if (youngest < restart) {
+  if (youngest < restartSeconds) {
     const text = `another keepalived runs, but one of them was started only ${describeAge(youngest)} ago`
     return [report('started-twice', text, { case: 'during a restart' }), ...unknown]
   }
@@ -37,7 +38,7 @@ export function judgeSecondKeepalived({ facts }: DirectorView): Finding[] {
     ({ pid, started, command }) =>
       `process ${pid} was started ${describeAge(uptime - started)} ago: ${clean(command)}`,
   )
-  // It has no `about`: the facts contain only the first kind of thing that both manage.
+  // The finding has no `about`, because `shared` is incomplete: it lists only VIPs, or only virtual servers, or only VRIDs.
   const values = { pids: all.map(({ pid }) => pid).join(' ') }
   return [report('started-twice', text, { values, actions: hintToStop(all), details }), ...unknown]
 }
@@ -59,8 +60,8 @@ function describe({ pid, startedBy, command }: KeepalivedLaunch): string {
 }
 
 /**
- * Returns the command that stops the extra keepaliveds.
- * When one ends, it removes the VIPs and virtual servers of the other, so that one needs a restart at once.
+ * Returns the command that stops all keepaliveds but the first. If the first is not a service, the command replaces it too.
+ * A keepalived that ends removes the VIPs and virtual servers of the other, so that one needs a restart at once.
  */
 function hintToStop([kept, ...extra]: readonly KeepalivedLaunch[]): Action[] {
   const unit: string | undefined = isService(kept?.startedBy) ? kept.startedBy : undefined

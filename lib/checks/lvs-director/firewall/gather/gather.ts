@@ -1,3 +1,5 @@
+/** Gathers what is needed to trace packets through the firewall of a director: services, firewall marks, clients and rules. */
+
 import { addressesOf, formatEndpoint, vipsOf } from '@lvs/host/addresses'
 import { limits } from '@lvs/host/data'
 import { firewallGap } from '@lvs/host/findings'
@@ -15,11 +17,15 @@ import { addDoubt, trimFirewall } from '#shared/firewall/gather.ts'
 import type { ExpectedFacts, LocalDirectorFacts } from '../../facts.ts'
 import type { BalancedService, DirectorFirewallFacts } from '../facts.ts'
 
+/** The maximum number of addresses of one firewall mark that a hint may name. */
 const maxMarked = 8
 
-const overTcp = ['TCP_CHECK', 'HTTP_GET', 'SSL_GET', 'SMTP_CHECK']
+const tcpCheckers = ['TCP_CHECK', 'HTTP_GET', 'SSL_GET', 'SMTP_CHECK']
 
-/** Lists the services of all virtual servers, and where IPVS forwards them. One more than the limit shows that some are missing. */
+/**
+ * Lists the services of all virtual servers, and where IPVS forwards them.
+ * The list ends one entry after the limit, so that the caller can tell that it is incomplete.
+ */
 export function listServices(virtualServers: readonly VirtualServer[]): BalancedService[] {
   const found: BalancedService[] = []
   for (const block of virtualServers) {
@@ -28,7 +34,7 @@ export function listServices(virtualServers: readonly VirtualServer[]): Balanced
       if (found.length > limits.followedServices) return found
       const port = service.kind === 'address' ? service.port : 0
       const servers = realServers.map(({ address, method, port: own, checkers }) => {
-        const checked = checkers.find(({ type }) => overTcp.includes(type))?.port
+        const checked = checkers.find(({ type }) => tcpCheckers.includes(type))?.port
         return { address, method, port: own ?? port, checked }
       })
       const { family } = service
@@ -59,18 +65,21 @@ export async function selectFirewall(
     readSysctl(['net', 'netfilter', 'nf_conntrack_tcp_loose'], probes),
     findOwnSources(ruleset, probes),
   ])
-  const placed = await placeMarks(services, instances, ruleset)
-  const namesClients = ruleset.some(({ rules }) =>
+  const withEndpoints = await addMarkEndpoints(services, instances, ruleset)
+  const hasSourceRules = ruleset.some(({ rules }) =>
     rules.some(({ conditions }) => conditions.some(({ on }) => on === 'source')),
   )
   const network = valueIfOk(addresses)
   const senders =
-    namesClients && network !== undefined ? (await import('./senders.ts')).listSenders(ruleset, network) : []
+    hasSourceRules && network !== undefined
+      ? (await import('./senders.ts')).listSenders(ruleset, network)
+      : []
   const facts: DirectorFirewallFacts = {
     firewall: read,
     ...(conntrack.ok ? { conntrack: conntrack.value !== 0 } : {}),
     ...(loose.ok ? { loose: loose.value !== 0 } : {}),
-    services: namesClients && placed.length > 0 ? await addClients(placed, probes) : placed,
+    services:
+      hasSourceRules && withEndpoints.length > 0 ? await addClients(withEndpoints, probes) : withEndpoints,
     ...(own.length === 0 ? {} : { own }),
     ...(senders.length === 0 ? {} : { senders }),
     links: await findLinks(services, network?.localServers ?? [], probes),
@@ -91,14 +100,14 @@ export async function selectFirewall(
     ]),
     ...listSyncDaemonPackets(syncDaemon),
   ]
-  // So few rules are smaller than the services in the facts, and faster to follow than to select.
-  const isSmall = sumBy(ruleset, chain => chain.rules.length) < 2 * services.length
-  const reading = await (isSmall ? addDoubt : trimFirewall)(read.value, journeys, probes)
+  // A short ruleset is kept whole, because trimming it costs more than it saves. Both functions note rules that are undecidable.
+  const hasFewRules = sumBy(ruleset, chain => chain.rules.length) < 2 * services.length
+  const reading = await (hasFewRules ? addDoubt : trimFirewall)(read.value, journeys, probes)
   return { ...facts, marks, firewall: success(reading) }
 }
 
 /** Adds the VIP and the port to each service with a firewall mark. Only the rules that set the mark show them. */
-async function placeMarks(
+async function addMarkEndpoints(
   services: readonly BalancedService[],
   instances: ExpectedFacts['instances'],
   ruleset: Ruleset,
@@ -127,6 +136,7 @@ async function placeMarks(
   })
 }
 
+/** Adds to each TCP service the clients that have got a response, unless there are more than `fewClients`. */
 async function addClients(services: readonly BalancedService[], probes: Probes): Promise<BalancedService[]> {
   const connections = await readConnections(undefined, probes)
   const answered = connections.ok ? connections.value.filter(({ state }) => state !== 'SYN_RECV') : []
@@ -153,6 +163,7 @@ async function findOwnSources(ruleset: Ruleset, probes: Pick<Probes, 'readFile'>
   return outcome.ok ? outcome.value.filter(address => excluded.has(address)) : []
 }
 
+/** Maps each real server to the interface of its route, or to `lo` if it is this host itself. */
 async function findLinks(
   services: readonly BalancedService[],
   localServers: readonly string[],

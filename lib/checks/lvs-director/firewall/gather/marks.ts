@@ -13,11 +13,11 @@ import type { BalancedService, MarkFacts } from '../facts.ts'
 import { mapArrivals } from '../packets-to-follow.ts'
 
 /** The number of real servers to connect to. One of them may be down. */
-const limit = 2
+const maxTestedServers = 2
 
 /**
- * Reads which rules set the firewall marks. A rule may name another port than the health checks: then a connection shows
- * whether the service has this port.
+ * Finds out for each firewall mark of keepalived.conf whether the rules set it, and for the right packets.
+ * If they only mark other ports than that of the health checks, a test connection shows whether real servers refuse the first.
  */
 export async function findMarks(
   services: readonly BalancedService[],
@@ -28,6 +28,7 @@ export async function findMarks(
 ): Promise<MarkFacts[]> {
   const marked = services.flatMap(({ mark, ...service }) => (mark === undefined ? [] : { ...service, mark }))
   const arrivals = mapArrivals(instances)
+  // The interfaces on which packets for a VIP arrive, or without an address those of all VIPs. undefined if any is unknown.
   const findLinks = (address: string | undefined) => {
     const links = address === undefined ? [...arrivals.values()] : [arrivals.get(address)]
     return links.includes(undefined) || links.length === 0 ? undefined : links.flatMap(link => link ?? [])
@@ -49,7 +50,7 @@ export async function findMarks(
         ports === 'any' ||
         ports.some(([from, to]) => checked !== undefined && from <= checked && checked <= to)
       if (first === undefined || checked === undefined || isExpected) return about
-      const asked = servers.slice(0, limit).map(async ({ address: host }) => {
+      const asked = servers.slice(0, maxTestedServers).map(async ({ address: host }) => {
         const target = { host, port: first[0] }
         const answer = await probes.tcp({ target, expect: [], all: false, maxBytes: 1, delay: 0 }, deadline)
         return !answer.ok && answer.kind === 'refused'

@@ -4,9 +4,12 @@ import { uniq } from 'es-toolkit/array'
 import type { NetworkFacts } from '../../facts.ts'
 
 /** The maximum number of senders. With more, the check does not follow the adverts of single senders. */
-const max = 100
+const maxSenders = 100
 
-/** The networks from which multicast adverts come, and the parts of them that rules name. */
+/**
+ * Lists the sources of multicast adverts that the firewall may treat differently: the networks of the interfaces (for IPv6 only
+ * link-local ones), and the addresses or ranges in them that a rule names.
+ */
 export function listSenders(ruleset: Ruleset, { interfaces }: NetworkFacts): string[] {
   const networks = interfaces
     .flatMap(({ addresses = [] }) => addresses)
@@ -18,5 +21,5 @@ export function listSenders(ruleset: Ruleset, { interfaces }: NetworkFacts): str
     return [first, last].some(end => spans.some(span => contains(span, { family, first: end, last: end })))
   })
   const senders = uniq([...networks, ...parts])
-  return senders.length > max ? [] : senders
+  return senders.length > maxSenders ? [] : senders
 }

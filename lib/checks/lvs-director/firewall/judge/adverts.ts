@@ -33,7 +33,10 @@ import {
 } from '../adverts-to-follow.ts'
 import { forDroppedAdverts, report } from '../rules.ts'
 
-/** Which adverts the firewall drops. `first`: those that connection tracking does not take for replies. */
+/**
+ * Which adverts the firewall drops. `by chance`: a random share.
+ * `first`: unicast adverts only pass as replies, after an advert in the other direction has made a conntrack entry.
+ */
 type AdvertLossKind = 'all' | 'first' | 'by chance'
 
 interface LostAdvert extends AdvertJourney {
@@ -93,6 +96,7 @@ export function judgeSenders(
   })
 }
 
+/** Returns which adverts of this journey the firewall drops; undefined if it is not known to drop any. */
 function findLoss(
   journey: AdvertJourney,
   direction: Direction,
@@ -102,6 +106,7 @@ function findLoss(
 ): LostAdvert | undefined {
   const lost = { ...journey, direction, isMaster: isMaster(instance) }
   if (!isStopped(journey, {}, ruleset)) {
+    // `isUnlucky` makes the rules match that select packets at random.
     const packet: Packet = { ...journey.packet, isUnlucky: true }
     return isStopped(journey, packet, ruleset) ? { ...lost, packet, loss: 'by chance' } : undefined
   }
@@ -149,7 +154,7 @@ function reportLoss({ stop, journeys }: BlockedPackets<LostAdvert>, ruleset: Rul
     actions: hintForAdverts(stop, journeys, ruleset),
   } as const
   if (loss === 'first' && direction === 'in') return report('adverts-only-as-answers', text, facts)
-  // Only then must another director take over beside this one.
+  // If a MASTER can send no advert at all, another director becomes MASTER too. Any other loss gets the milder case.
   const isSplitting = direction === 'out' && loss === 'all' && isMaster
   return report(ruleOfStop(stop), text, {
     ...facts,
@@ -203,6 +208,7 @@ function hintForAdverts(stop: PacketStop, adverts: NonEmpty<AdvertJourney>, rule
   return hintToPass(stop, [toAllow(adverts[0]), ...adverts.map(toAllow)])
 }
 
+/** Returns the zone of firewalld that handles this packet; undefined without firewalld. */
 function findZone({ chain: { table } }: PacketStop, packet: Packet, ruleset: Ruleset): string | undefined {
   const traced = toTracedPacket(packet)
   return ruleset
@@ -218,8 +224,8 @@ function findZone({ chain: { table } }: PacketStop, packet: Packet, ruleset: Rul
 }
 
 /**
- * Returns the ufw commands that let these adverts pass. Older versions of ufw do not know the protocol vrrp.
- * A multicast group of VRRP gets nothing else anyway.
+ * Returns the ufw commands that let these adverts pass. Older versions of ufw do not know the protocol vrrp, so unicast gets a
+ * second command without a protocol. Multicast never needs one, because only adverts go to that group.
  */
 function hintForUfw(adverts: NonEmpty<AdvertJourney>, isIncoming: boolean): Action[] {
   const [{ packet, peer: first }] = adverts

@@ -44,31 +44,32 @@ export function judgeFirewall(view: DirectorView): Finding[] {
   const isOptional = firewall === 'not asked' || (!firewall.ok && !view.options.firewall)
   if (isOptional) return [state('OK', describeFirewall(firewall))]
   if (!firewall.ok) return [reportUnreadable(firewall, view.options)]
+  // `gap`: some rules could not be read. `doubt`: the check cannot tell whether one of its packets passes.
   const { ruleset, gap, doubt } = firewall.value
   const journeys = listJourneys(packetFilter, view.expected?.instances ?? [])
   const blockades = findBlockedPackets(ruleset, journeys, subjectOf)
   const blocked = new Set(blockades.flatMap(blockade => blockade.journeys.map(subjectOf)))
-  const others = journeys.filter(
-    journey => !isCheck(journey) && (blocked.size === 0 || !blocked.has(subjectOf(journey))),
+  const passingJourneys = journeys.filter(
+    journey => !isHealthCheck(journey) && (blocked.size === 0 || !blocked.has(subjectOf(journey))),
   )
   const failing = new Set(
-    blockades.flatMap(blockade => blockade.journeys.flatMap(one => (isCheck(one) ? [] : one.service))),
+    blockades.flatMap(blockade => blockade.journeys.flatMap(one => (isHealthCheck(one) ? [] : one.service))),
   )
-  const working = others.filter(({ service }) => !failing.has(service))
+  const working = passingJourneys.filter(({ service }) => !failing.has(service))
   const found = [
     ...blockades.map(blockade => {
       const isTracking = blockade.journeys.every(journey => isLostByTracking(ruleset, journey))
       const hint = isTracking ? hintForTracking(blockade, ruleset, packetFilter) : undefined
       return describeBlockade(blockade, view, hint)
     }),
-    ...judgeLimits(ruleset, others, nameServices, limited => ({
+    ...judgeLimits(ruleset, passingJourneys, nameServices, limited => ({
       about: aboutClients(limited),
-      clients: isActive(limited, view) ? undefined : 'nothing yet',
+      clients: holdsVipOf(limited, view) ? undefined : 'nothing yet',
     })),
     ...judgeAdverts(view, ruleset),
-    // A rule is missing for clients too: one statement is enough.
+    // `isMissing`: an allowlist lacks a rule. If one is reported already, the sync daemon gets no finding of its own.
     ...(blockades.some(({ stop }) => stop.isMissing) ? [] : judgeSyncDaemonPackets(view, ruleset)),
-    ...judgeMarks(view, ruleset, others, packetFilter),
+    ...judgeMarks(view, ruleset, passingJourneys, packetFilter),
     ...judgeClosing(view, ruleset, working, packetFilter),
     ...(gap !== undefined && view.options.firewall ? [reportUnreadable(gap, view.options)] : []),
   ]
@@ -87,24 +88,26 @@ export function judgeFirewall(view: DirectorView): Finding[] {
  */
 function subjectOf(journey: DirectorJourney): string {
   const { service, server } = journey
-  if (isCheck(journey)) return `check ${server?.address} ${server?.checked}`
+  if (isHealthCheck(journey)) return `check ${server?.address} ${server?.checked}`
   return `${nameService(service)} ${service.protocol} ${server?.address ?? ''}`
 }
 
-function isCheck({ kind }: DirectorJourney): boolean {
+function isHealthCheck({ kind }: DirectorJourney): boolean {
   return kind === 'check' || kind === 'reply'
 }
 
+/** Makes the finding for the packets that one rule or policy stops. `hint` replaces the usual advice to let them pass. */
 function describeBlockade(
   { stop, journeys }: BlockedPackets<DirectorJourney>,
   view: DirectorView,
   hint: Action[] | undefined,
 ): Finding {
-  const checks = journeys.filter(isCheck)
+  const checks = journeys.filter(isHealthCheck)
   // keepalived removes a real server whose health checks fail: its clients do not notice it.
   const removed = new Set(checks.map(({ server }) => server?.address))
   const clients = journeys.filter(
-    journey => !isCheck(journey) && (journey.server === undefined || !removed.has(journey.server.address)),
+    journey =>
+      !isHealthCheck(journey) && (journey.server === undefined || !removed.has(journey.server.address)),
   )
   const [shown = journeys[0]] = clients.length === 0 ? checks : clients
   const facts = {
@@ -121,7 +124,7 @@ function describeBlockade(
   }
   const services = nameServices(clients)
   const about = aboutClients(clients)
-  const isServing = isActive(clients, view)
+  const isServing = holdsVipOf(clients, view)
   if (shown.kind === 'error') {
     const forecast = `: clients of ${services} never learn that large packets do not fit into the tunnel`
     const text = say`the firewall drops ICMP errors of ${thisHost}${describeRule(stop)}${placeholder('forecast', forecast)}`
@@ -134,7 +137,7 @@ function describeBlockade(
     })
   }
   const evidence = view.facts.takeover?.firewall
-  // A standby that is also a real server accepts its share of the clients with such a rule.
+  // A standby that is also a real server needs such a redirect. Its notify script may remove the rule at a failover.
   if (stop.how === 'redirected' && mayBeSetUp(evidence)) {
     const reason: string = `it redirects clients of ${services}, but ${evidence.by} may remove that rule`
     const unchecked = [{ ...firewallGap('the firewall as MASTER'), reason, actions: [] }]
@@ -152,11 +155,14 @@ function describeBlockade(
   })
 }
 
-function isActive(journeys: readonly DirectorJourney[], view: DirectorView): boolean {
+function holdsVipOf(journeys: readonly DirectorJourney[], view: DirectorView): boolean {
   return journeys.some(({ service }) => holdsVips(view, service.address))
 }
 
-/** True if no real server of these services is left. With DR, the packet for one interface stands for the real servers there. */
+/**
+ * True if the stopped packets cut off all real servers of their services. A packet without `server` concerns all of them, except
+ * a forwarded one (DR), which stands for the real servers on its interface.
+ */
 function stopsAll(journeys: readonly DirectorJourney[], { facts }: DirectorView): boolean {
   return [...Map.groupBy(journeys, ({ service }) => service)].every(([{ servers }, own]) =>
     servers.every(balancedServer =>

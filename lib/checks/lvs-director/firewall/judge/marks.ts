@@ -52,6 +52,7 @@ export function judgeMarks(
     ...findTooWideMark(ruleset, journeys, filter),
   ].map(({ rule, text, lack, ...facts }) => {
     if (isServing) return report(rule, text, facts)
+    // On a standby, a notify script may add the missing rule at a failover.
     if (lack !== undefined && mayBeSetUp(evidence)) return reportAwaited(lack, evidence, facts)
     return report(rule, say`${text}; clients will notice it after a failover`, {
       ...facts,
@@ -170,4 +171,5 @@ function adviseMarks(
   return keepFilterRule(fix(text, joinCommands(rules.map(({ command }) => command))))
 }
 
+/** The maximum number of VIPs in a suggested command. With more, the hint has no command. */
 const maxVips = 5

@@ -12,6 +12,7 @@ import { judgeFlappingServers } from '../../log/judge/flapping-real-servers.ts'
 import { limitsOf } from '../../options.ts'
 import { ifValueUnknown, report } from '../rules.ts'
 
+/** Reports forwarding that is off for NAT, clients that stay on failed or flapping real servers, and a full conntrack table. */
 export function judgeKernelSettings(view: DirectorView): Finding[] {
   const forwarding = [judgeForwarding(view, 4), judgeForwarding(view, 6), judgeInterfaces(view)]
   const others = [judgeFlappingServers(view), judgeLingering(view), judgeConntrack(view)]

@@ -10,18 +10,18 @@ export function judgeSyncDaemon(view: DirectorView): Finding[] {
   return [...judgeRoles(view), ...judgeSettings(view)]
 }
 
-/**
- * The milliseconds after a change of role in which the daemon is not judged.
- * It changes its role shortly after the addresses have changed.
- */
-const settling = 10_000
+/** The milliseconds after a change of role in which the daemon is not judged: it follows shortly after the VIPs have moved. */
+const roleSettleMs = 10_000
 
 function judgeRoles(view: DirectorView): Finding[] {
   const { facts, expected, instances } = view
   const daemon = expected?.syncDaemon
   const { syncDaemons } = facts
   if (daemon === undefined || syncDaemons === undefined || facts.ipvs?.ok !== true) return []
-  if (facts.ipvs.value.noModule || instances.some(({ log }) => facts.now - (log?.last?.time ?? 0) < settling))
+  if (
+    facts.ipvs.value.noModule ||
+    instances.some(({ log }) => facts.now - (log?.last?.time ?? 0) < roleSettleMs)
+  )
     return []
   if (!syncDaemons.ok) {
     const text = `the state of the IPVS sync daemon is unknown: ${syncDaemons.text}`

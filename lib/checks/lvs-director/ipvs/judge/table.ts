@@ -11,6 +11,10 @@ import { allowForChange, type DirectorView, ifServing } from '../../director-vie
 import { countServers } from '../../sentences.ts'
 import { report } from '../rules.ts'
 
+/**
+ * Reports an IPVS table that is unreadable, missing or empty although virtual servers are configured.
+ * On a standby, a notify script may only fill it at a failover (`mayBeSetUp`). Then `reportAwaited` makes a milder finding.
+ */
 export function judgeTable(view: DirectorView): Finding[] {
   const { facts, expected, keepalived, absent } = view
   const { ipvs } = facts
@@ -54,7 +58,8 @@ export function judgeTable(view: DirectorView): Finding[] {
   const text = `the IPVS table is empty, expected ${count(configured, 'virtual server')}`
   const actions = [restoreTable]
   if (mayBeSetUp(evidence)) return [reportAwaited('the IPVS table is empty', evidence, { actions })]
-  // keepalived has a checkers process only if it had virtual servers before the last change too.
+  // A checkers process shows that the loaded file has virtual servers too, so a pending change cannot explain the empty table.
+  // Only the first 10 seconds after the start can. An unknown age counts as older.
   const hasCheckers = keepalived?.children.some(({ role }) => role === 'checkers') === true
   if (hasCheckers && (view.age ?? 60) >= 10) return [report('table-empty', text, { ...outage, actions })]
   return [report('table-empty', ...allowForChange(view, text, { ...outage, actions }))]

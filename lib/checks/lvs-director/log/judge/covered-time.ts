@@ -36,13 +36,14 @@ function describeLimit({ isFile }: LogFacts): string {
 }
 
 /** The milliseconds that keepalived may need to log its first line. */
-const startTime = 5_000
+const firstLineMs = 5_000
 
-/** Reports what this log cannot show. */
+/** Reports the times that the log does not cover. Only a log that is too long to read for all of --since is a problem. */
 export function judgeReach(view: DirectorView, log: LogFacts): Finding[] {
   const { now } = view.facts
   const { options, started = now } = view
   const { gap, completeSince = 0 } = log
+  // The times before which the lines of keepalived and of the kernel were too many to read. 0 if all were read.
   const { keepalived = 0, kernel = 0 } = log.cutAt ?? {}
   const seconds = options.since ?? directorDefaults.since
   const needed = beginOfWindow(view)
@@ -59,7 +60,7 @@ export function judgeReach(view: DirectorView, log: LogFacts): Finding[] {
     found.push(report('log-unreadable', text, { values, actions }))
   } else if (keepalived > started && !log.hasStart)
     found.push(state('OK', `${onlySince(keepalived)} of ${log.from}, not the start of keepalived`))
-  else if (gap === undefined && completeSince > Math.max(needed, started + startTime))
+  else if (gap === undefined && completeSince > Math.max(needed, started + firstLineMs))
     found.push(state('OK', `not checked: the time before ${log.from} begins, ${ago(completeSince)}`))
   if (gap !== undefined && findRecentGap(view, log) === undefined)
     found.push(state('OK', `not checked: the log until ${ago(gap.until)}: ${gap.text}`))
@@ -76,7 +77,10 @@ function findRecentGap(view: DirectorView, { gap }: LogFacts): LogGap | undefine
   return gap !== undefined && (gap.isLast === true || gap.until > beginOfWindow(view)) ? gap : undefined
 }
 
-/** Reports a log that nobody writes any more, or that lacks lines. `no errors` would then contradict it. */
+/**
+ * Adds a finding to `found` if nobody writes the log any more (`silence`), or if recent lines are unreadable (`gap`).
+ * It then drops the plain OK findings, because a sentence such as `0 errors` would claim too much.
+ */
 export function allowForMissingLines(
   view: DirectorView,
   log: LogFacts,

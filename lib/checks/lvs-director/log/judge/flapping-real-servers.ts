@@ -16,7 +16,7 @@ import { ifRemovedRarely, report } from '../rules.ts'
  * The number of removals from which a real server is flapping. A restart is one removal.
  * During an upgrade, a service is often restarted twice or three times.
  */
-const fromRemovals = 4
+const minRemovals = 4
 const shownServers = 20
 
 /** Reports hosts whose health checks fail and succeed in turn. A single test of the service usually finds it healthy. */
@@ -29,7 +29,7 @@ export function judgeFlappingServers(view: DirectorView): Finding[] {
   const setting = facts.settings.expireNodest
   const isHanging = setting?.ok === true && setting.value === 0
   const restless = log?.restless ?? []
-  const often = restless.filter(({ removals }) => removals >= fromRemovals)
+  const often = restless.filter(({ removals }) => removals >= minRemovals)
   const [first] = often
   if (first === undefined) return isHanging ? restless.slice(0, 1).map(reportHanging) : []
   const number = often.length
@@ -76,7 +76,7 @@ function aboutServers(servers: readonly FlappingServer[]): ProblemSubjects {
 function reportHanging(server: FlappingServer): Finding {
   const text = say`${describe(server)}: its clients hang, because net.ipv4.vs.expire_nodest_conn is 0`
   return report('nodest-blackhole', text, {
-    case: server.removals < fromRemovals ? ifRemovedRarely : undefined,
+    case: server.removals < minRemovals ? ifRemovedRarely : undefined,
     about: aboutServers([server]),
     values: { removals: server.removals },
     actions: [

@@ -36,7 +36,7 @@ export function judgeLog(view: DirectorView, reported: readonly Finding[]): Find
   const rules = new Set(reported.map(({ rule }) => rule))
   const down = new Set(view.instances.flatMap(({ downInterfaces }) => downInterfaces))
   const priorities = judgePriorities(view)
-  const ofLinks = [...priorities, ...reported.filter(({ rule }) => rule === 'bond-link-lost')]
+  const linkFindings = [...priorities, ...reported.filter(({ rule }) => rule === 'bond-link-lost')]
   const isReported = ({ id, state: deserved, subject, logged = [] }: LogError) =>
     (skipsOnPurpose(view) && logged.some(said => said.includes(skippedFile))) ||
     // A process that dies again and again is worse than its last restart.
@@ -46,8 +46,8 @@ export function judgeLog(view: DirectorView, reported: readonly Finding[]): Find
     // Its health checks fail for want of a route or of a port.
     (id === 'no-sockets' && (rules.has('real-server-unroutable') || rules.has('few-local-ports'))) ||
     // The kernel removes the addresses of an interface that goes down or loses IPv6.
-    (removals.includes(id) && lossOfAddresses.some(rule => rules.has(rule))) ||
-    (id === 'link-down' && ofLinks.some(({ about }) => about?.interfaces?.includes(subject ?? ''))) ||
+    (addressRemovalIds.includes(id) && lossOfAddresses.some(rule => rules.has(rule))) ||
+    (id === 'link-down' && linkFindings.some(({ about }) => about?.interfaces?.includes(subject ?? ''))) ||
     (id === 'link-down' && rules.has('interface-down') && down.has(subject ?? ''))
   const found = [
     ...judgeLasting(view, log, isReported),
@@ -105,9 +105,9 @@ function reportUnread({ what, kind, text, hint }: UnreadLogPart): Finding {
 }
 
 /** The hint to reload keepalived, which then forgets what it has logged and logs it again. */
-const findOut = [fix('To find out whether it lasts, make keepalived log it again', daemon.reload)]
+const reloadToConfirm = [fix('To find out whether it lasts, make keepalived log it again', daemon.reload)]
 
-const removals = ['vip-removed', 'netlink-error']
+const addressRemovalIds = ['vip-removed', 'netlink-error']
 const lossOfAddresses: readonly DirectorRule[] = ['interface-down', 'interface-without-ipv6']
 
 /** The log errors that a second keepalived causes. It adds the same virtual servers again, and removes those of the first one. */
@@ -125,7 +125,11 @@ export function errorsMetric({ log, options }: DirectorView): Metric[] {
 /** The log errors that other rules report. */
 const reportedElsewhere = ['script-failed', 'other-vips', 'fault-cause', 'tracking-lost', 'link-deleted']
 
-/** Judges the faults that have not ended. Neither --since nor the thresholds concern them. */
+/**
+ * Judges the faults that have not ended. Neither --since nor the thresholds concern them.
+ * keepalived would not log the end of an `unsure` fault, such as rejected adverts. So the probe of their sender (`senders`)
+ * decides: the fault is certain if the sender has the VIPs too, and over if it has none and no adverts are seen.
+ */
 function judgeLasting(
   view: DirectorView,
   { lasting = [] }: LogFacts,
@@ -144,10 +148,10 @@ function judgeLasting(
     const isSure = unsure !== true || found?.hasVips === true || hasProblem
     const values = { seconds: Math.round(seconds), lasts: isSure ? 'yes' : 'maybe' }
     if (isSure) return reportLogError(view, logError, `for ${age}`, { state: stateOf(logError), values })
-    // Other multicast packets may arrive too, so these prove nothing.
+    // A sender without the VIPs was repaired, or belongs to another cluster. Only adverts that still arrive keep the fault open.
     if (found?.hasVips === false && found.sends !== true) return []
     const when = `logged ${age} ago, it may be over`
-    return reportLogError(view, logError, when, { state: 'WARNING', values, actions: findOut })
+    return reportLogError(view, logError, when, { state: 'WARNING', values, actions: reloadToConfirm })
   })
 }
 
@@ -159,6 +163,7 @@ function judgeLogErrors(
   const { facts, options } = view
   const window = describeWindow(view, log)
   const [metric] = errorsMetric(view)
+  // The number of all errors decides whether any is reported. Within the thresholds, they are only details of an OK.
   const verdict = metric === undefined ? 'OK' : judgeMetric(metric)
   const details = [`the check has read ${count(log.lines, 'line')} of ${log.from}`]
   if (verdict === 'OK') {
@@ -254,6 +259,7 @@ function judgeOtherLog({ started, keepalived }: DirectorView, log: LogFacts): Fi
 
 const shownSteps = 20
 
+/** Compares the changes of role of the instance that has the most with --transitions-warning and --transitions-critical. */
 function judgeFlapping(view: DirectorView, log: LogFacts): Finding {
   const { options, instances, facts } = view
   const busiest = log.instances.toSorted((one, other) => other.changes - one.changes)[0]
@@ -271,7 +277,7 @@ function judgeFlapping(view: DirectorView, log: LogFacts): Finding {
   const causes = countCauses(disruptions.map(({ cause }) => cause))
   const [main] = causes
   const actions = main === undefined ? [findCause, checkAdverts(device)] : adviseOnCause(main, device)
-  // The sentence names the worst one.
+  // The sentence names only the worst instance, but the finding is about all that exceed the threshold.
   const names = log.instances.flatMap(instance =>
     judgeMetric({ ...metric, value: instance.changes }) === 'OK' ? [] : instance.instance,
   )
@@ -295,13 +301,13 @@ function judgeFlapping(view: DirectorView, log: LogFacts): Finding {
 function listSteps({ instance, steps = [] }: InstanceLog, now: number): string[] {
   return steps.slice(-shownSteps).map(({ time, to, cause }) => {
     const change = to === 'FAULT' ? 'entered FAULT state' : `became ${to}`
-    const isNotified = to === undefined || to === 'stopped' || cause.kind === 'unlogged'
-    return `${describeAge((now - time) / 1000)} ago: ${isNotified ? '' : `${instance} ${change} after `}${describeCause(cause)}`
+    const showsOnlyCause = to === undefined || to === 'stopped' || cause.kind === 'unlogged'
+    return `${describeAge((now - time) / 1000)} ago: ${showsOnlyCause ? '' : `${instance} ${change} after `}${describeCause(cause)}`
   })
 }
 
 /** Seconds that the restart of a tracked program may take. */
-const settling = 5
+const trackerSettleSeconds = 5
 
 /**
  * Reports priorities that a tracked process, file, interface or BFD session with a weight has lowered.
@@ -315,6 +321,7 @@ function judgePriorities(view: DirectorView): Finding[] {
   return joinAlike(found, keyOf, number => `the same for ${count(number, 'more instance')}`)
 }
 
+/** Reports an instance whose logged priority is lower than its failed scripts explain, if one tracker can be blamed for it. */
 function judgePriority({ facts, log }: DirectorView, instance: InstanceView): Finding[] {
   const { name, candidate } = instance.expected
   const { priority, files = [], last } = instance.log ?? {}
@@ -323,7 +330,7 @@ function judgePriority({ facts, log }: DirectorView, instance: InstanceView): Fi
   const hasFailed = ({ kind, name }: Tracker): boolean =>
     kind === 'script' && instance.failedScripts.some(({ subject }) => subject === name)
   const expected = findPriority(candidate, hasFailed)
-  if (seconds < settling || priority.to >= expected) return []
+  if (seconds < trackerSettleSeconds || priority.to >= expected) return []
   const weighted = candidate.trackers.filter(
     tracker => tracker.weight !== 0 && tracker.ignoredFor === undefined,
   )

@@ -46,7 +46,7 @@ import type { PathRequest } from './request.ts'
  * The milliseconds between two readings of the connections.
  * A client answers a SYN-ACK at once, even at the other end of the world.
  */
-const maxWait = 2_500
+const readingIntervalMs = 2_500
 
 /**
  * Reads whether clients get responses. If many connections have just begun and nothing has been answered since, the check
@@ -73,16 +73,16 @@ export async function gatherAnswers(
   const twoWay = await findTwoWayServers(request, first.value, probes)
   const counted = countAnswers(first.value, twoWay)
   const used = selectUsed(counted, request)
-  const isHidden: boolean = mayIdleOnesHide(first.value, twoWay, counted)
+  const isHidden: boolean = mayIdleConnectionsHideLoss(first.value, twoWay, counted)
   if (!isUndecided(counted) && !used.some(hasOnlyUnprovenClients) && !isHidden) return success(used)
-  const before = used.some(isBehindNat) ? await readLiveStatistics(pid, probes) : undefined
-  if (remaining(deadline) < 2 * maxWait) {
+  const before = used.some(isSuspectNat) ? await readLiveStatistics(pid, probes) : undefined
+  if (remaining(deadline) < 2 * readingIntervalMs) {
     const marked = await markOneWay(used, before, request, probes, deadline)
     if (isHidden || marked.some(each => hasOnlyUnprovenClients(each) && !each.isOneWay))
       noteTimeoutGap('half-open connections', probes)
     return success(marked)
   }
-  await pause(maxWait, deadline)
+  await pause(readingIntervalMs, deadline)
   const second = await read()
   if (!second.ok) return success(used)
   const halfOpen = first.value.filter(({ state }) => state === 'SYN_RECV')
@@ -92,8 +92,11 @@ export async function gatherAnswers(
   return success(await markOneWay(selectUsed(again, request), before, request, probes, deadline))
 }
 
-/** True if more clients would count as unanswered, were the connections with a guessed time idle. */
-function mayIdleOnesHide(
+/**
+ * True if idle connections may hide unanswered clients. Where the timeout of a TCP state is only a guess, an old idle connection
+ * looks like a fresh response. So this counts again without those states, and compares.
+ */
+function mayIdleConnectionsHideLoss(
   connections: readonly IpvsConnection[],
   twoWay: ReadonlySet<string>,
   counted: readonly VirtualAnswers[],
@@ -109,8 +112,8 @@ function countWaiting(answers: readonly VirtualAnswers[]): number {
 }
 
 /**
- * True if connections wait, but none of their clients had a response before.
- * That is a scan, or a service that has never worked.
+ * True if connections wait, but none of their clients had a response before (`regulars`): a scan, or a service that never worked.
+ * `cut` counts connections of which IPVS got only the first and the last packet. Enough of those prove a fault by themselves.
  */
 function hasOnlyUnprovenClients(answers: VirtualAnswers): boolean {
   const { regulars, cut, usesNat, isNeverAnswered } = answers
@@ -122,7 +125,7 @@ function hasOnlyUnprovenClients(answers: VirtualAnswers): boolean {
   )
 }
 
-function isBehindNat(answers: VirtualAnswers): boolean {
+function isSuspectNat(answers: VirtualAnswers): boolean {
   return answers.usesNat === true && hasOnlyUnprovenClients(answers)
 }
 
@@ -139,25 +142,25 @@ async function markOneWay(
   probes: Probes,
   deadline: Deadline,
 ): Promise<readonly VirtualAnswers[]> {
-  if (before === undefined || !answers.some(isBehindNat)) return answers
-  const leaveOpen = (reason: Failure): readonly VirtualAnswers[] => {
+  if (before === undefined || !answers.some(isSuspectNat)) return answers
+  const giveUp = (reason: Failure): readonly VirtualAnswers[] => {
     const silent: string[] = answers
       .filter(
         answer =>
-          isBehindNat(answer) && answer.isNeverAnswered && (answer.provenClients ?? 0) < minUnanswered,
+          isSuspectNat(answer) && answer.isNeverAnswered && (answer.provenClients ?? 0) < minUnanswered,
       )
       .map(({ virtual }) => virtual)
     if (silent.length > 0) noteGap(`the half-open connections of ${joinWords(silent, 2)}`, reason, probes)
     return answers
   }
-  if (!before.ok) return leaveOpen(before)
+  if (!before.ok) return giveUp(before)
   const now = await readLiveStatistics(pid, probes)
-  if (!now.ok) return leaveOpen(now)
+  if (!now.ok) return giveUp(now)
   const isStill: boolean = now.value.packetsOut === before.value.packetsOut
   const ofServices = isStill ? undefined : await readCounters(pid, isPrivileged, probes, deadline)
-  if (ofServices?.ok === false) return leaveOpen(ofServices)
+  if (ofServices?.ok === false) return giveUp(ofServices)
   return answers.map(answer => {
-    if (!isBehindNat(answer)) return answer
+    if (!isSuspectNat(answer)) return answer
     const { packetsIn, packetsOut } = ofServices?.value.get(`TCP ${answer.virtual}`)?.traffic ?? now.value
     const isAsked: boolean = (answer.retries?.connections ?? 0) >= minUnansweredWithControl
     return { ...answer, isOneWay: (packetsOut === 0 && packetsIn >= minUnanswered) || (isStill && isAsked) }
@@ -177,6 +180,10 @@ async function readCounters(
   ])
 }
 
+/**
+ * True if a virtual server or real server only reaches the minimum of unanswered connections with those that are still too young
+ * to tell (`pending`). A second reading decides them.
+ */
 function isUndecided(answers: readonly VirtualAnswers[]): boolean {
   const all = answers.flatMap(({ virtual, servers }) => servers.map(server => ({ virtual, ...server })))
   const groups = [...groupAlike(all, ({ virtual }) => virtual), ...groupAlike(all, ({ address }) => address)]
@@ -187,7 +194,10 @@ function isUndecided(answers: readonly VirtualAnswers[]): boolean {
   })
 }
 
-/** Returns the virtual servers that may have got a TCP connection. Its entry does not show a firewall mark. */
+/**
+ * Returns the virtual servers that may have got a TCP connection to `virtual` (`192.0.2.10:80`).
+ * Without one for this address, these are all with a firewall mark, because a connection does not show its mark.
+ */
 export function findTableServices(virtual: string, { services }: Table): TableService[] {
   const own = services.get(`TCP ${virtual}`) ?? services.get(`TCP ${virtual.replace(/:\d+$/, ':0')}`)
   return own ? [own] : [...services.values()].filter(({ service }) => service.kind === 'fwmark')

@@ -17,13 +17,13 @@ import {
 import type { ServerAnswers, SynRetries, VirtualAnswers } from '../facts.ts'
 
 /** The seconds after which a half-open connection counts as unanswered. A client answers a SYN-ACK at once. */
-const maxWait = 3
-/** Seconds between two connections of a client that count as the same time. */
-const nearby = 30
-/** The same for different virtual servers, after which the client may have lost its network. */
-const atOnce = 8
+const maxWaitSeconds = 3
+/** Another real server's response proves that a client works if it is at most so many seconds older than the loss. */
+const sameServiceSeconds = 30
+/** The same for a response of another virtual server. After a longer time, the client may have lost its network. */
+const otherServiceSeconds = 8
 /** The maximum age of a response that counts as recent, in seconds. */
-const lately = 60
+const recentAnswerSeconds = 60
 /**
  * A real server repeats a lost SYN-ACK within so many seconds. After a repair it arrives, and the client resets the old connection.
  * IPVS keeps SYN_RECV then, but starts its time again: the connection looks newer than the first good ones.
@@ -37,6 +37,7 @@ interface Attempt {
   readonly isAnswered: boolean
   /** True if the connection has no response, and is too old to get one. */
   readonly isLost: boolean
+  /** True if IPVS got only the first and the last packet of the client. */
   readonly isCut: boolean
   /** Seconds since the last packet of the client. */
   readonly age: number
@@ -50,7 +51,7 @@ interface Attempt {
 const betweenReadings = 2
 
 /** Seconds in which all neighbours have found the new MASTER. The log is exact to a second. */
-const settling = 5
+const failoverSeconds = 5
 
 /**
  * Removes the half-open connections from just after a failover.
@@ -65,7 +66,8 @@ export function withoutQueued(
 ): IpvsConnection[] {
   return connections.filter(
     ({ state, left }) =>
-      state !== 'SYN_RECV' || (defaultStateTimeouts[state] ?? left) - left < secondsAsMaster - settling,
+      state !== 'SYN_RECV' ||
+      (defaultStateTimeouts[state] ?? left) - left < secondsAsMaster - failoverSeconds,
   )
 }
 
@@ -111,30 +113,33 @@ export function countAnswers(
     const isCut = wasCut(connection)
     const isAnswered = state !== 'SYN_RECV' && !isCut
     const earlier = isAnswered ? undefined : waiting?.get(keyOfConnection(connection))
-    const isLost = isCut || (!isAnswered && (age >= maxWait || earlier !== undefined))
-    const isFresh = state === 'SYN_RECV' && waiting !== undefined && age <= maxWait
+    const isLost = isCut || (!isAnswered && (age >= maxWaitSeconds || earlier !== undefined))
+    const isFresh = state === 'SYN_RECV' && waiting !== undefined && age <= maxWaitSeconds
     const isRepeated = isFresh && earlier !== undefined && earlier - left < betweenReadings
     const packet = isRepeated ? 'repeated' : isFresh && earlier === undefined ? 'new' : undefined
     return { client, server, isAnswered, isLost, isCut, age, isIdle: idle.has(state), packet }
   }
-  // Most virtual servers answer all their clients.
+  // Only virtual servers with a half-open or cut connection are counted. Most answer all their clients.
   const doubtful = new Set<string>()
-  const waits = new Set<string>()
+  const waitingClients = new Set<string>()
   for (const connection of connections) {
     const { state, virtual, client } = connection
     if (state !== 'SYN_RECV' && !wasCut(connection)) continue
     doubtful.add(virtual)
-    waits.add(client)
+    waitingClients.add(client)
   }
   const concerned: IpvsConnection[] = []
   const elsewhere = new Map<string, number>()
   const proven = new Set<string>()
   for (const connection of connections) {
     const { virtual, client } = connection
-    if (waits.has(client) && hasHandshake(connection)) proven.add(client)
+    if (waitingClients.has(client) && hasHandshake(connection)) proven.add(client)
     if (doubtful.has(virtual)) concerned.push(connection)
-    else if (waits.has(client))
-      elsewhere.set(client, Math.min(readAttempt(connection).age, elsewhere.get(client) ?? lately))
+    else if (waitingClients.has(client))
+      elsewhere.set(
+        client,
+        Math.min(readAttempt(connection).age, elsewhere.get(client) ?? recentAnswerSeconds),
+      )
   }
   return [...Map.groupBy(concerned, ({ virtual }) => virtual)]
     .map(([virtual, own]) => countForOne(nameOf(virtual), own.map(readAttempt), elsewhere, proven))
@@ -157,18 +162,23 @@ function countForOne(
     const last = answered
       .filter(({ isIdle }) => !isIdle)
       .reduce((min, { age }) => Math.min(min, age), Number.POSITIVE_INFINITY)
+    // The recent connections without a response that are newer than the last response of this real server.
     const since = all.filter(
       ({ isAnswered, age }) => !isAnswered && age < Math.min(last, recentConnectionSeconds),
     )
     return { server, all, answered, since, last }
   })
-  const known = Map.groupBy(
+  const answeredByClient = Map.groupBy(
     servers.flatMap(({ answered }) => answered),
     ({ client }) => client,
   )
-  const well = new Set(servers.flatMap(({ server, since }) => (since.length === 0 ? [server] : [])))
+  const answeringServers = new Set(
+    servers.flatMap(({ server, since }) => (since.length === 0 ? [server] : [])),
+  )
   const isWitness = ({ client, age }: Attempt) =>
-    known.get(client)?.some(other => well.has(other.server) && other.age <= age + nearby) === true
+    answeredByClient
+      .get(client)
+      ?.some(other => answeringServers.has(other.server) && other.age <= age + sameServiceSeconds) === true
   const describe = ({ server, all, answered, since }: (typeof servers)[number]): ServerAnswers => {
     const lost = since.filter(({ isLost }) => isLost)
     return {
@@ -177,27 +187,28 @@ function countForOne(
       witnessed: lost.filter(isWitness).length,
       clients: countClients(lost),
       pending: since.length - lost.length,
-      answeredClients: countClients(answered.filter(({ age }) => age <= lately)),
+      answeredClients: countClients(answered.filter(({ age }) => age <= recentAnswerSeconds)),
       lostClients: countClients(all.filter(({ isLost }) => isLost)),
     }
   }
   const lost = servers.flatMap(({ since }) => since.filter(({ isLost }) => isLost))
-  const regular = lost.filter(({ client }) => known.has(client))
+  // Regulars are clients that had a response before. They only count if a repeated SYN-ACK cannot explain the loss.
+  const regular = lost.filter(({ client }) => answeredByClient.has(client))
   const lastAnswer = servers.reduce((min, { last }) => Math.min(min, last), Number.POSITIVE_INFINITY)
-  const isNew = lost.some(({ isCut, age }) => isCut || age + repeatedWithin < lastAnswer)
+  const isAfterRepeats = lost.some(({ isCut, age }) => isCut || age + repeatedWithin < lastAnswer)
   const isAnsweredElsewhere = ({ client, age }: Attempt): boolean =>
-    (elsewhere.get(client) ?? Number.POSITIVE_INFINITY) <= age + atOnce
+    (elsewhere.get(client) ?? Number.POSITIVE_INFINITY) <= age + otherServiceSeconds
   return {
     virtual,
     cut: lost.filter(({ isCut }) => isCut).length,
-    regulars: isNew ? countClients(regular) : 0,
+    regulars: isAfterRepeats ? countClients(regular) : 0,
     regular: regular[0] && formatHexEndpoint(regular[0].client),
     answeredElsewhere: countClients(regular.filter(isAnsweredElsewhere)),
     servers: servers.map(describe),
     clients: countClients(lost),
     waiting: lost[0] && formatHexEndpoint(lost[0].client),
     provenClients: countClients(lost.filter(({ client }) => proven.has(client))),
-    isNeverAnswered: known.size === 0,
+    isNeverAnswered: answeredByClient.size === 0,
     retries: countRetries(attempts, isAnsweredElsewhere),
   }
 }

@@ -32,6 +32,7 @@ const maxConnections: number = 8
 /** Seconds for a direct connection. In this time, the kernel repeats a lost SYN. */
 const connectSeconds: number = 1.5
 
+/** Returns the suspects whose failure ARP or a direct connection confirms; undefined if there is no suspect. */
 export async function findDeadServers(
   request: PathRequest,
   probes: Probes,

@@ -51,6 +51,7 @@ export async function findFullServices(
       return rateServer(server, limits, ofKernel !== undefined, service)
     })
     const { hashes, fallback = '' } = findScheduler(service.scheduler)
+    // True for a scheduler that hashes, such as sh, without its fallback flag: it does not skip a full real server.
     const isHashed: boolean = hashes !== undefined && block?.flags.includes(fallback) === false
     return servers.length > 0 && (isHashed || servers.length === used.length)
       ? {
@@ -109,7 +110,7 @@ async function selectFullEarlier(
   deadline: Deadline,
 ): Promise<Set<FullServer>> {
   const named = all.map(({ key, server }) => [`${key} ${server.name} ${server.upper}`, server] as const)
-  // The first counter rises when the real server leaves its limit.
+  // findRises() compares counters with earlier runs. `below` rises from 0 to 1 when a real server drops below its uthreshold.
   const counters = named.flatMap(([name, { state, connections }]): [string, number][] => [
     [`${name} below`, Number(state !== 'full')],
     [name, connections],

@@ -24,14 +24,22 @@ interface Baseline {
   readonly rate: number
 }
 
-/** What the counter must show. Clients repeat their SYN for seconds, but a burst of broadcasts ends. */
+/**
+ * The minimum evidence: dropped packets, seconds with drops, and the factor over the usual rate.
+ * Clients repeat their SYN for seconds, but a burst of broadcasts ends.
+ */
 const min = { packets: 10, seconds: 3, timesUsual: 10 }
+/** The maximum time to watch the counter. */
 const maxSeconds: number = 5
 /** Seconds after a failover in which the packets must begin. A single run may fall into a pause of the clients. */
 const watchSeconds: number = 300
 /** Seconds for which a Cisco router keeps an ARP entry. */
 const maxArpSeconds: number = 4 * 3_600
 
+/**
+ * Returns the VIPs that this director has given up and the rate of dropped packets, if the drops have begun since.
+ * Otherwise it returns undefined. It keeps a baseline in the state directory for later runs.
+ */
 export async function findLatePackets(
   { expected, vips }: Pick<PathRequest, 'expected' | 'vips'>,
   logs: readonly InstanceLog[],
@@ -50,6 +58,7 @@ export async function findLatePackets(
   const baseline = saved && file.isFresh(saved.time, time) && saved.dropped <= dropped ? saved : undefined
   const held: string[] = addressesOf(vips)
   const lost = expected.instances.flatMap(({ name, vips: own }) => {
+    // `idle.isExact`: the log shows that the instance was MASTER until `idle.since`.
     const { idle } = logs.find(({ instance }) => instance === name) ?? {}
     const seconds: number = idle?.isExact ? (time - idle.since) / 1000 : Number.POSITIVE_INFINITY
     return addressesOf(own)
@@ -59,7 +68,8 @@ export async function findLatePackets(
   if (lost[0] && dropped >= (baseline?.dropped ?? 0) + min.packets) {
     const rate: number = await measureRate(probes, deadline)
     const { seconds } = lost[0]
-    // Without an earlier run, the time since the failover must explain all drops since the boot.
+    // Without an earlier run, the time since the failover must explain all drops since the boot. They must be between a quarter
+    // and twice what this rate gives, and the host must have run much longer than that time.
     const isNew: boolean = baseline
       ? rate > min.timesUsual * baseline.rate
       : uptime > 3 * seconds && dropped < 2 * rate * seconds && dropped > (rate * seconds) / 4
@@ -69,6 +79,7 @@ export async function findLatePackets(
     }
   }
   const age: number = (time - (baseline?.time ?? 0)) / 1000
+  // The baseline from before the failover stays for a while, because the packets may still begin.
   if (lost[0] && age < watchSeconds) return undefined
   const recent: number = (dropped - (baseline?.dropped ?? dropped)) / Math.max(1, age)
   await file.save({ time, vips: held, dropped, rate: Math.max(recent, dropped / uptime) })

@@ -8,7 +8,7 @@ import { isPartOf, type ListedServer, type OffLink } from '../facts.ts'
 import { addAlike } from './real-servers.ts'
 
 /** The maximum number of real servers to examine. If a whole network is behind a router, a few of them show it. */
-const limit = 8
+const maxExamined = 8
 
 /**
  * Finds the real servers behind a router. With DR, the kernel sends packets for the VIP to the MAC address of the next hop
@@ -30,22 +30,22 @@ export async function findOffLink(
   const routes = await readRoutesFor(addressesOf(direct), probes)
   const suspects = [...findDetours(direct, routes), ...far]
   const asked = await Promise.all(
-    suspects.slice(0, limit).map(server => findRouter(server, probes, deadline)),
+    suspects.slice(0, maxExamined).map(server => findRouter(server, probes, deadline)),
   )
   const found = asked.flatMap(each => each ?? [])
-  const rest = addressesOf(suspects.slice(limit))
+  const rest = addressesOf(suspects.slice(maxExamined))
   return addAlike(found, rest, makeRouter(routes)).toSorted(
     (one, other) => Number(other.seen) - Number(one.seen),
   )
 }
 
-const max = 1_000
+const maxRoutes = 1_000
 
 /** Finds real servers that are in a network of this host, but have a route of their own through a router. */
 function findDetours(servers: readonly ListedServer[], routes: readonly MatchedRoute[]): ListedServer[] {
   const near = routes.filter(({ hasGateway, device }) => !hasGateway && device !== undefined)
-  // Hardly any host has a router for a part of one of its networks. A router of the Internet has too many routes to look.
-  if (routes.length > max) return []
+  // A router of the Internet has too many routes to compare, and hardly any host has such a detour.
+  if (routes.length > maxRoutes) return []
   const suspects = routes.filter(
     route => route.hasGateway && near.some(matchedRoute => isPartOf(route, matchedRoute)),
   )

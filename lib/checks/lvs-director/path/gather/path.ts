@@ -28,7 +28,7 @@ import {
 import { readPathSettings } from './settings.ts'
 
 /** The number of real servers that is enough to show which interfaces lead to them. */
-const sample = 200
+const sampledServers = 200
 /**
  * The number of routes from which local routes are not checked.
  * The kernel lists them among all others, and a router of the Internet has too many.
@@ -58,16 +58,18 @@ export async function gatherPath(
     return { answers: await answers, full: await findFullServices(asked, undefined, probes, deadline) }
   const { realServers = [], instances } = expected
   const used = new Set(listUsedServerAddresses(table.services.values()))
-  // The clients of a virtual server of IPv6 may have any address of this family.
+  // `::` asks for the IPv6 routes too, because the clients of an IPv6 virtual server may have any address of this family.
   const clients = table.services.values().some(({ service }) => service.family === 6) ? ['::'] : []
   const named = [...vips, ...realServers].map(({ address }) => address)
   const routes = await readRoutesFor([...named, ...used, ...clients], probes)
   const findEntry = makeRouter(routes)
   // Packets to a real server on this host use no link, although its address is in the network of one.
   const findRoute = (address: string) => (localServers.includes(address) ? undefined : findEntry(address))
-  const working = new Set([...used].slice(0, sample).flatMap(address => findRoute(address)?.device ?? []))
-  const links = new Set([...instances.flatMap(instance => instance.interface ?? []), ...working])
-  // judgeVmacs() reports their rp_filter, unless their VIPs have a network of their own.
+  const usedLinks = new Set(
+    [...used].slice(0, sampledServers).flatMap(address => findRoute(address)?.device ?? []),
+  )
+  const links = new Set([...instances.flatMap(instance => instance.interface ?? []), ...usedLinks])
+  // VIPs on a vmac are left out of the rp_filter test, unless they have a network of their own: judgeVmacs() reports those.
   const isOnVmac = ({ address, interface: name }: HeldVip) =>
     instances.some(
       instance =>
@@ -82,7 +84,7 @@ export async function gatherPath(
     const paths = await findServerPaths(asked, counted, routes, probes, deadline)
     const [losses, silentLinks, twin, wayBack] = await Promise.all([
       findPingLosses(asked, paths, probes, deadline),
-      findSilentLinks(asked, paths, working, probes, deadline),
+      findSilentLinks(asked, paths, usedLinks, probes, deadline),
       findDuplicateAddress(asked, paths, probes, deadline),
       findReturnPath(counted, findRoute, probes, deadline),
     ])

@@ -16,21 +16,21 @@ type NeededProbes = Pick<Probes, 'ping' | 'readFile'>
  */
 const limitFor = (hosts: number) => (hosts > 50 ? 2 : 6)
 /** Milliseconds for which the same real servers are pinged: the retries of a monitoring system must find the same problem. */
-const period = 600_000
+const rotationMs = 600_000
 /** Bytes in the largest packets of clients. */
 const fullPacketBytes = 1500
 /**
  * The size of a medium ping, in bytes. Hardly any MTU is smaller, because IPv6 needs this one.
  * But filters for large pings usually have a lower limit.
  */
-const medium = 1280
+const mediumPacketBytes = 1280
 /** The number of pings that pass a rate limit. Firewalls often limit pings to one a second after the first five. */
-const unlimited = 5
-const few = unlimited - 1
+const pingsWithinLimit = 5
+const fewPings = pingsWithinLimit - 1
 /** The round-trip time that counts as slow. A network that spans two data centres needs a tenth of this. */
 const slowMs = 150
 /** Milliseconds that the pings to one host, and the rest of the check, need. */
-const needed = { forSize: 4_000, forLoss: 5_000 }
+const neededMs = { forSize: 4_000, forLoss: 5_000 }
 
 /**
  * Pings some real servers with full-size packets, to show what the network does to packets of clients.
@@ -42,12 +42,12 @@ export async function pingServers(
   probes: NeededProbes,
   deadline: Deadline,
 ): Promise<PingedServer[]> {
-  if (remaining(deadline) < needed.forSize) return []
+  if (remaining(deadline) < neededMs.forSize) return []
   // Both families use the same cable.
-  const four = servers.filter(({ address }) => familyOf(address) === 4)
-  const all = uniq((four.length > 0 ? four : servers).map(({ address }) => address))
+  const ipv4Servers = servers.filter(({ address }) => familyOf(address) === 4)
+  const all = uniq((ipv4Servers.length > 0 ? ipv4Servers : servers).map(({ address }) => address))
   const limit = limitFor(all.length)
-  const from = all.length > limit ? (Math.floor(deadline.today() / period) * limit) % all.length : 0
+  const from = all.length > limit ? (Math.floor(deadline.today() / rotationMs) * limit) % all.length : 0
   const asked = [...all.slice(from), ...all.slice(0, from)].slice(0, limit).map(async address => {
     const { device, hasGateway } = findRoute(address) ?? {}
     if (device === undefined) return []
@@ -62,7 +62,7 @@ async function pingServer(
   deadline: Deadline,
 ): Promise<PingedServer[]> {
   const { address, link, isRouted } = server
-  // A busy host discards each short run with a loss. But load cannot explain that only the large pings get lost.
+  // Without `lost`, a result also counts if this host was too busy to run: load cannot explain that only large pings get lost.
   const despiteLoad: Deadline = { ...deadline, lost: undefined }
   const read = async (file: string) => Number(await readLink(link, file, probes))
   const countRefused = async () =>
@@ -73,6 +73,7 @@ async function pingServer(
     seconds = 1,
     within = despiteLoad,
   ): Promise<Partial<PingReply> | undefined> => {
+    // The payload is the packet without its IP and ICMP headers.
     const size = bytes - (familyOf(address) === 6 ? 48 : 28)
     const reply = await probes.ping({ target: address, packets, interval: 0.2, seconds, size }, within)
     // If the driver refuses all packets, ping prints no valid summary.
@@ -83,18 +84,18 @@ async function pingServer(
   const [mtu, refused] = [await read('mtu'), await countRefused()]
   if (isRouted && mtu < fullPacketBytes) return []
   const about = { ...server, mtu }
-  const first = await ping(fullPacketBytes, isRouted ? 1 : few)
+  const first = await ping(fullPacketBytes, isRouted ? 1 : fewPings)
   if (first === undefined) return []
   if (first.received === 0) {
     const lost = await findLostSizes(ping)
     // In a network with a smaller MTU the pings are fragments, which many filters drop. Only answers that this host refuses count.
-    return lost !== undefined && (mtu >= fullPacketBytes || (await countRefused()) - refused >= few)
+    return lost !== undefined && (mtu >= fullPacketBytes || (await countRefused()) - refused >= fewPings)
       ? [{ ...about, ...lost }]
       : []
   }
   // Behind a router, some loss and delay may be normal.
   if (isRouted || (first.received === first.sent && (first.rtmin ?? 0) < slowMs)) return [about]
-  if (remaining(deadline) < needed.forLoss) return [about]
+  if (remaining(deadline) < neededMs.forLoss) return [about]
   const {
     sent = 0,
     received = 0,
@@ -102,7 +103,7 @@ async function pingServer(
     rtmax = 0,
   } = (await ping(fullPacketBytes, 12, 3, deadline)) ?? {}
   if (rtmin >= slowMs) return [{ ...about, delayMs: Math.round(rtmin) }]
-  // A limit for pings lets only a few pass. Late answers look like lost ones.
+  // At least 6 of the 12 pings must arrive, because a rate limit lets about 5 pass. And late answers look like lost ones.
   const isLossy = sent - received >= 2 && received > sent * 0.45 && rtmax < slowMs
   return [isLossy ? { ...about, loss: { sent, received } } : about]
 }
@@ -115,17 +116,18 @@ async function findLostSizes(
   ping: (bytes: number, packets: number) => Promise<Partial<PingReply> | undefined>,
 ): Promise<Pick<PingedServer, 'losesLarge' | 'losesMedium'> | undefined> {
   const isLost = async (bytes: number): Promise<boolean> => {
-    const { sent = 0, received } = (await ping(bytes, few)) ?? {}
+    const { sent = 0, received } = (await ping(bytes, fewPings)) ?? {}
     // A ping that got no processor has sent too few packets.
-    return received === 0 && sent >= few - 1
+    return received === 0 && sent >= fewPings - 1
   }
+  // 84 bytes is the size of an ordinary ping.
   if ((await ping(84, 3))?.received !== 3) return undefined
-  if (await isLost(medium)) return { losesLarge: true, losesMedium: true }
+  if (await isLost(mediumPacketBytes)) return { losesLarge: true, losesMedium: true }
   return (await isLost(fullPacketBytes)) ? { losesLarge: true } : undefined
 }
 
 /** The number of working real servers to ping too, to find out whether this host loses packets to everybody. */
-const controls = 2
+const comparedServers = 2
 /** The maximum number of suspects to ping. If many real servers lose packets, a few of them show it. */
 const maxSuspects = 8
 
@@ -148,16 +150,16 @@ export async function findPingLosses(
   const partial = [...used.keys()].filter(address => !isComplete(address))
   const reachable = paths.filter(({ neighbour, isUsed }) => !isUsed && neighbour?.mac !== undefined)
   const countAnswers = async (target: string): Promise<PingLoss[]> => {
-    const request = { target, packets: unlimited, interval: 0.2, seconds: 3, size: 56 }
+    const request = { target, packets: pingsWithinLimit, interval: 0.2, seconds: 3, size: 56 }
     const ping = await probes.ping(request, deadline)
     if (!ping.ok) return []
-    return [{ address: target, sent: ping.value.sent ?? unlimited, received: ping.value.received }]
+    return [{ address: target, sent: ping.value.sent ?? pingsWithinLimit, received: ping.value.received }]
   }
   const ask = async (addresses: readonly string[]) => (await Promise.all(addresses.map(countAnswers))).flat()
   const addresses = uniq([...addressesOf(reachable), ...partial]).slice(0, maxSuspects)
   if (addresses.length === 0) return undefined
   const suspects = await ask(addresses)
-  return suspects.some(isLossy) ? [...suspects, ...(await ask(complete.slice(0, controls)))] : []
+  return suspects.some(isLossy) ? [...suspects, ...(await ask(complete.slice(0, comparedServers)))] : []
 }
 
 /** True if some pings got lost, but not all. A host that answers no ping at all has a firewall, or is switched off. */

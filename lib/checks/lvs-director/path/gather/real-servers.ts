@@ -1,3 +1,5 @@
+/** Lists the real servers of keepalived.conf for the facts, and groups them by where they are. */
+
 import { isLoopbackAddress } from '@lvs/host/addresses'
 import type { VirtualServer } from '@lvs/host/keepalived-conf'
 import { uniq } from 'es-toolkit/array'

@@ -100,8 +100,8 @@ async function sampleRejections(
     }
     readings.push({ time, errors: errors[bottleneck.of], ...traffic })
     const counted: MtuRejections = countRejections(bottleneck, readings)
-    const isOpen: boolean = counted.rejected < minRejectedPackets && isNotResent(counted)
-    const limit: number = isOpen ? samplingMs.longest : samplingMs.shortest
+    const needsMoreSamples: boolean = counted.rejected < minRejectedPackets && isNotResent(counted)
+    const limit: number = needsMoreSamples ? samplingMs.longest : samplingMs.shortest
     if (coversTime(readings, limit) || readings.length > limit / interval) return counted
     if (!hasTime(deadline)) {
       if (!coversTime(readings, samplingMs.shortest)) noteTimeoutGap(subject, probes)
@@ -113,8 +113,8 @@ async function sampleRejections(
 
 /** True if there is time for another sample. In `status`, a check gets back the time that it has lost to an overloaded host. */
 function hasTime(deadline: Deadline): boolean {
-  const owed: number = deadline.isHurried && isStarved(deadline) ? (deadline.lost?.() ?? 0) : 0
-  return !deadline.signal.aborted && deadline.seconds * 1000 + owed - deadline.elapsed() >= reserve
+  const lostMs: number = deadline.isHurried && isStarved(deadline) ? (deadline.lost?.() ?? 0) : 0
+  return !deadline.signal.aborted && deadline.seconds * 1000 + lostMs - deadline.elapsed() >= reserve
 }
 
 /**
@@ -241,8 +241,8 @@ const roundTrip = 500
 const minTcpPacketBytes = 40
 
 /**
- * True if the samples cover the given time.
- * Errors within the last `roundTrip` do not count, and on a busy host one such step may be most of the time.
+ * True if the samples cover the given time. Errors within the last `roundTrip` do not count, and that end may be at most half as
+ * long as the counted part. On a busy host, the last step alone may be most of the time.
  */
 export function coversTime(readings: readonly CounterSample[], milliseconds: number): boolean {
   const end: number = readings.at(-1)?.time ?? 0

@@ -15,7 +15,7 @@ export interface PathRequest {
   readonly localServers?: readonly string[]
   /** True if persistent clients stay with a real server that has weight 0. */
   readonly keepsDrainedClients?: boolean
-  /** The option --no-ping is set. */
+  /** The option --no-ping is set: real servers that work get no pings. */
   readonly skipsCables?: boolean
   /** Real servers that keepalived has removed several times lately. */
   readonly restless?: readonly string[]

@@ -95,6 +95,7 @@ async function findLossOfOtherNetworks(
   const total = route && (await countDrops(probes))
   if (!route || !total || !(await mayBeRising('rp-filter', total, probes, deadline))) return undefined
   const interfaces = await readInterfaces(probes, deadline)
+  // Counts the dropped packets, and the seconds with drops on this very interface, with any drops, and without drops.
   let [dropped, located, active, idle] = [0, 0, 0, 0]
   while (located < minSeconds && active + idle < maxSeconds && idle < 2) {
     if (remaining(deadline) < 2 * interval) {

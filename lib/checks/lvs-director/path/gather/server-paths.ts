@@ -156,8 +156,8 @@ async function isStrayLocalAddress(
 }
 
 /**
- * Finds interfaces that have a carrier but receive nothing, although a MASTER or several real servers that get ARP requests
- * should send. `working` holds the interfaces to real servers that pass their health checks.
+ * Finds interfaces that have a carrier but receive nothing, although packets are due: the adverts for a BACKUP instance, or the
+ * replies of two real servers to ARP requests. `working` holds the interfaces to real servers that pass their health checks.
  */
 export async function findSilentLinks(
   { expected, vips }: PathRequest,

@@ -69,7 +69,10 @@ export function judgeAnswers({ facts }: DirectorView): Finding[] {
   ].flatMap(finding => finding ?? [])
 }
 
-/** The connections to real servers that do not answer clients, although others do. */
+/**
+ * Returns the connections to real servers that do not answer clients, although others do.
+ * `witnessed` counts the unanswered connections whose client gets responses from another real server at the same time.
+ */
 function findSilentServers(answers: readonly VirtualAnswers[]): Connections[] {
   const lost = answers.flatMap(virtual =>
     virtual.servers.flatMap(server => (server.unanswered > 0 ? [{ virtual, server }] : [])),
@@ -97,10 +100,14 @@ function isSilentOutlier({ server: own, virtual: { servers } }: Connections): bo
   const answered = sumBy(others, other => other.answeredClients)
   const lost = sumBy(others, other => other.lostClients)
   if (own.clients < minClients || answered < minClients) return false
+  // The base estimates the share of clients that the other real servers lose. The power is the chance to lose so many in a row.
   return ((lost + 1) / (answered + lost + 1)) ** own.clients < maxFalseAlarmProbability
 }
 
-/** True if no real server responds, and a scan or a flood cannot explain that. */
+/**
+ * True if no real server responds, and a scan or a flood cannot explain that.
+ * `isOneWay`: with NAT, IPVS has counted no packet back. `pending`: connections that are too young to count as unanswered.
+ */
 function isSilent(answers: VirtualAnswers): boolean {
   const { servers, isOneWay } = answers
   return (
@@ -110,20 +117,23 @@ function isSilent(answers: VirtualAnswers): boolean {
   )
 }
 
-/** True if even clients that had responses before get none. */
+/**
+ * True if clients that had responses before (`regulars`) get none, or if enough connections were `cut`:
+ * IPVS got only their first and their last packet.
+ */
 function hasStopped({ regulars, cut }: VirtualAnswers): boolean {
   return regulars > 0 || cut >= minUnanswered
 }
 
 /**
  * Minimum share of connections that must repeat their SYN.
- * Clients wait longer before each retry, so only some of them retry between two snapshots.
+ * Clients wait longer before each retry, so only some of them retry between two readings.
  */
 const shareOfRetries = 0.2
 
 /**
- * True if enough clients repeat their SYN.
- * With NAT, a real server that repeats its response to a forged address looks the same, so only known clients count there.
+ * True if enough clients repeat their SYN. With NAT, a real server that repeats its response to a forged address looks the same.
+ * So only clients that another virtual server answers (`retries.witnessed`) count there.
  */
 function areClientsRetrying({ retries, usesNat, isNeverAnswered }: VirtualAnswers): boolean {
   if (retries === undefined || !isNeverAnswered) return false
@@ -139,7 +149,7 @@ function areClientsProven({ usesNat, isNeverAnswered, provenClients = 0 }: Virtu
   return usesNat === true && isNeverAnswered === true && provenClients >= minUnanswered
 }
 
-/** True if only one client is affected. A single client may have lost its own network. */
+/** True if only one client is affected, and no other virtual server answers it. Such a client may have lost its own network. */
 function isOfOneClient(answers: VirtualAnswers): boolean {
   const { regulars, answeredElsewhere, clients } = answers
   return (hasStopped(answers) ? regulars : clients) === 1 && answeredElsewhere === 0
@@ -181,7 +191,8 @@ function reportServers(lost: readonly Connections[]): Finding | undefined {
   const ofServer: Action[] = virtuals.every(({ usesNat }) => usesNat)
     ? [checkGateway(realServers[0], virtuals[0]?.waiting), runCheck]
     : [runCheck, elsewhere(inspect(`If it finds nothing, check whether the switch drops ${dropped}`))]
-  // The cut connections of a real server on this host look like good ones, so the others seem to be the cause.
+  // Cut connections point to the firewall of this director. Those of a real server on this host look like good ones, so that the
+  // other real servers only seem to be the cause.
   const actions = virtuals.some(({ cut }) => cut >= minUnanswered) ? findStateRule : ofServer
   const details = lost.map(
     ({ virtual: { virtual }, server: { address, unanswered, clients } }) =>

@@ -88,7 +88,7 @@ function judgeLoopback(view: DirectorView): Finding | undefined {
   const { facts, instances, network } = view
   const ignoring = facts.path?.settings?.arpIgnore
   if (ignoring === undefined || network === undefined || isRealServer(view)) return undefined
-  const loud = instances.flatMap(({ role, expected }) =>
+  const answeredVips = instances.flatMap(({ role, expected }) =>
     role !== 'BACKUP' || ignoring.some(each => each.interface === expected.interface)
       ? []
       : network.holdings.filter(
@@ -98,11 +98,11 @@ function judgeLoopback(view: DirectorView): Finding | undefined {
             isInNetworkOf(expected.interface, address, view),
         ),
   )
-  if (loud.length === 0) return undefined
-  const text = `this BACKUP has ${nameAddresses(loud)} on ${loud[0]?.interface}, and answers ARP for it like the MASTER`
-  const about = { vips: addressesOf(loud) }
-  const values = { interface: loud[0]?.interface }
-  const actions = [keepNetwork(runCommand(removalCommand(loud)))]
+  if (answeredVips.length === 0) return undefined
+  const text = `this BACKUP has ${nameAddresses(answeredVips)} on ${answeredVips[0]?.interface}, and answers ARP for it like the MASTER`
+  const about = { vips: addressesOf(answeredVips) }
+  const values = { interface: answeredVips[0]?.interface }
+  const actions = [keepNetwork(runCommand(removalCommand(answeredVips)))]
   return reportRole('vip-bound-on-backup', text, { about, values, actions })
 }
 

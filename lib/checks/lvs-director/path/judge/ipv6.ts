@@ -52,7 +52,10 @@ interface Repair {
   keep(action: Action): Action
 }
 
-/** @param mayTakeVips the command ends the FAULT state of an instance */
+/**
+ * Returns the safest way to repair the interface: while keepalived is stopped, or else in words or as a plain command.
+ * @param mayTakeVips the repair ends the FAULT state of an instance, so that it may take the VIPs at once
+ */
 function advise(
   { words, command, keep }: Repair,
   device: string,

@@ -19,8 +19,9 @@ export function judgePings(view: DirectorView): Finding[] {
 
 /** Reports occasional packet loss, as from a bad cable, a bad port, or an overloaded link. */
 function judgeLosses(view: DirectorView): Finding | undefined {
+  // `losses` has the pings to suspect real servers. The routine pings (`cables`) without a loss count as 1 of 1.
   const { losses = [] } = view.facts.path ?? {}
-  const sampled = listNeighbours(view).map(({ address, loss = { sent: 1, received: 1 } }) => ({
+  const sampled = listPingedOnLink(view).map(({ address, loss = { sent: 1, received: 1 } }) => ({
     address,
     ...loss,
   }))
@@ -85,14 +86,15 @@ function judgeLargePackets(view: DirectorView): Finding[] {
     }
     // The path to a whole site may have a smaller MTU, to which a router limits the TCP segments.
     if (first.isRouted) return []
-    const isPolicy = lost.every(({ losesMedium }) => losesMedium)
-    const reason = isPolicy ? 'a filter probably drops large pings' : 'an MTU is probably too small'
+    // `losesMedium`: pings of 1280 bytes get lost too, and hardly any MTU is that small.
+    const isPingFilter = lost.every(({ losesMedium }) => losesMedium)
+    const reason = isPingFilter ? 'a filter probably drops large pings' : 'an MTU is probably too small'
     const text = say`pings of 1500 bytes to ${names} get lost, but small ones arrive: ${reason}`
     const actions = [inspect(`Check the MTU of the switch port of ${quoteWord(link)}`), test]
     return report('large-packets-lost', text, {
       ...facts,
       ...(lost.length > 1 ? { actions } : ofServers),
-      ...(isPolicy && { case: 'if all real servers seem to filter large pings', clients: 'nothing yet' }),
+      ...(isPingFilter && { case: 'if all real servers seem to filter large pings', clients: 'nothing yet' }),
     })
   })
 }
@@ -107,7 +109,7 @@ function keyOfNetwork({ address, link, isRouted }: PingedServer): string {
 
 /** Reports slow pings to real servers in a local network, where a ping normally needs about a millisecond. */
 function judgeDelays(view: DirectorView): Finding | undefined {
-  const asked = listNeighbours(view)
+  const asked = listPingedOnLink(view)
   const slow = asked.filter(({ delayMs }) => delayMs !== undefined)
   const [first] = slow
   if (first?.delayMs === undefined) return undefined
@@ -123,7 +125,7 @@ function judgeDelays(view: DirectorView): Finding | undefined {
   })
 }
 
-function listNeighbours({ facts }: DirectorView): PingedServer[] {
+function listPingedOnLink({ facts }: DirectorView): PingedServer[] {
   return facts.path?.cables?.filter(({ isRouted }) => !isRouted) ?? []
 }
 

@@ -68,6 +68,7 @@ export function judgeServerPaths(view: DirectorView): Finding[] {
     // keepalived removes a real server if its health check fails. Then clients notice nothing.
     const isUsed = all.some(each => each.way.isUsed)
     const text = say`${problem.text(subject)}${isUsed ? ', but IPVS still sends clients there' : ''}`
+    // `alike` are unexamined real servers with the same route. They share a fault unless it concerns one address.
     const realServers = all.flatMap(({ way: path }) => [
       path.address,
       ...(values.address === undefined ? (path.alike ?? []) : []),
@@ -177,6 +178,7 @@ function findMissingArp({ network }: ServerPathFacts): PathFault | undefined {
   }
 }
 
+/** Detects a permanent neighbour entry at whose MAC address nobody answers. `isAlive` is only tested for such an entry. */
 function findFixedNeighbour({ address, neighbour, isAlive }: ServerPathFacts): PathFault | undefined {
   if (isAlive !== false || neighbour === undefined) return undefined
   const { mac = 'no address', device } = neighbour
@@ -199,6 +201,7 @@ export function judgeOffLink(view: DirectorView): Finding[] {
   const [first, ...others] = all
   if (first === undefined) return []
   const more = others.length === 0 ? '' : say` (also ${listHosts(addressesOf(others))})`
+  // `seen`: the gateway has answered as a router. Otherwise it may be the real server itself.
   const [verb, effect] = first.seen ? ['is', 'get'] : ['seems to be', 'may get']
   const forecast = placeholder('forecast', `: clients ${effect} no answer, although health checks succeed`)
   const text = say`real server ${hostAt(first.address)} of ${clean(first.of)}${more} uses DR but ${verb} behind the router ${first.gateway}${forecast}`

@@ -25,6 +25,10 @@ export function judgePathSettings(view: DirectorView): Finding[] {
   return judges.flatMap(judge => judge(view) ?? [])
 }
 
+/**
+ * Reports client packets that rp_filter drops. The finding is milder if the senders may not be clients (`isDoubtful`), or if the
+ * check only knows a list of `networks` that they may be in.
+ */
 function judgeReversePath(view: DirectorView): Finding | undefined {
   const loss = view.facts.path?.reversePath
   if (loss === undefined) return undefined
@@ -63,7 +67,7 @@ function judgeReversePath(view: DirectorView): Finding | undefined {
   return report('clients-filtered', text, { about, clients: impact, values, actions })
 }
 
-/** Reports that the flood defence of IPVS is active (ip_vs_ctl.c, update_defense_level). */
+/** Reports the flood defence of IPVS: 3 is always on, 2 is on for lack of memory (update_defense_level in ip_vs_ctl.c). */
 function judgeDrops(view: DirectorView): Finding[] {
   const { dropPacket, dropRate = 10, dropEntry } = view.facts.path?.settings ?? {}
   const reportDrops = (name: string, value: number, effect: string) => {
@@ -87,16 +91,16 @@ function judgeDrops(view: DirectorView): Finding[] {
 }
 
 /** The lowest acceptable TCP timeout of IPVS, in seconds. Browsers and connection pools keep idle connections for longer. */
-const minIdle = 20
-const usualIdle = 900
+const minIdleSeconds = 20
+const defaultIdleSeconds = 900
 
 function judgeTimeout(view: DirectorView): Finding | undefined {
   const seconds = view.facts.path?.limits?.idleSeconds
-  if (seconds === undefined || seconds >= minIdle) return undefined
-  const configured = view.expected?.idleSeconds ?? usualIdle
+  if (seconds === undefined || seconds >= minIdleSeconds) return undefined
+  const configured = view.expected?.idleSeconds ?? defaultIdleSeconds
   const text = `the TCP timeout of IPVS is ${seconds} s: it forgets idle connections, so clients lose them`
   const actions = [
-    runCommand(setTimeouts({ tcp: configured >= minIdle ? configured : usualIdle })),
+    runCommand(setTimeouts({ tcp: configured >= minIdleSeconds ? configured : defaultIdleSeconds })),
     fix('If keepalived.conf has lvs_timeouts, change the times there too'),
   ]
   const clients = ifServing(view, 'some fail')
@@ -195,7 +199,7 @@ export function judgeFullServices(view: DirectorView): Finding[] {
   })
 }
 
-/** @param concluded the state with the evidence of the log */
+/** Says why a virtual server is full. `concluded` also considers the log: a logged rejection makes the state `full`. */
 function describeCause(
   { name, connections, upper, lower, state, isHashed }: FullService,
   concluded: FullService['state'],

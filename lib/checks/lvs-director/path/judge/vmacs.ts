@@ -22,6 +22,7 @@ export function judgeVmacs(view: DirectorView): Finding[] {
   })
 }
 
+/** Reports a setting that keeps clients away from the vmac: strict rp_filter, arp_filter or arp_ignore. */
 function judgeClients(
   vmac: VmacSettings,
   { expected, role }: InstanceView,
@@ -61,10 +62,11 @@ function judgeClients(
     const effect = `the kernel drops ${variant ? 'VRRP adverts and ' : ''}packets for ${vips}`
     return reportSetting('rp_filter', 1, effect, [looseRpFilter(name)], variant)
   }
+  // If the interface below answers ARP for the VIPs, clients find them even if the vmac is silent.
   if (answersArpForOtherInterfaces(arpIgnoreBelow)) return undefined
   const effect = say`${thisHost} ${isServing ? 'does' : 'would'} not answer ARP requests for ${vips}`
   if (arpFilter !== 0) return reportSetting('arp_filter', arpFilter, effect, setBoth('arp_filter', 0))
-  // With 2, the sender must be in the network of an address of the vmac.
+  // arp_ignore 8 never answers. With 2, the sender must be in the network of an address of the vmac, which a /32 rules out.
   if (arpIgnore === 8 || (arpIgnore === 2 && own.every(({ prefix }) => prefix === 32)))
     return reportSetting('arp_ignore', arpIgnore, effect, setBoth('arp_ignore', 1))
   return undefined

@@ -40,8 +40,9 @@ import { isChangingRole, locateVips, roleOf } from '../vip-locations.ts'
 const failoverSettleMs = 1_000
 
 /**
- * Reads where the VIPs are, and then which sync daemons run. If the two do not fit, there may have been a failover in
- * between: both are read again.
+ * Reads where the VIPs are, and then which sync daemons run. If the two do not fit, there may have been a failover in between:
+ * both are read again.
+ * `vrrp` and `table` are pids in the network namespaces of VRRP and IPVS; undefined for that of the check.
  */
 export async function gatherRoles(
   expected: ExpectedFacts | undefined,
@@ -115,14 +116,14 @@ async function readOwnNamespace(
   const own = ownAddressesOf(found.value)
   const routed = selectRouted([...vips], found.value)
   const bonded = listBonded(found.value)
-  const strange = {
+  const optionalFacts = {
     ...(routed.length > 0 && { routed }),
     ...(misplaced.length > 0 && { misplaced }),
     ...findLocalServers(servers, own),
     ...(bonded.length > 0 && { bonded }),
   }
   const macs = ownMacsOf(found.value)
-  return success({ from: 'ip address', holdings, interfaces, macs, withoutIpv6, offLink, ...strange })
+  return success({ from: 'ip address', holdings, interfaces, macs, withoutIpv6, offLink, ...optionalFacts })
 }
 
 /**

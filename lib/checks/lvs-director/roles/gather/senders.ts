@@ -23,6 +23,7 @@ export async function probeAdvertSenders(
   probes: Probes,
   deadline: Deadline,
 ): Promise<SenderFacts[]> {
+  // `unsure`: keepalived would not log the end of this error. Its subject begins with the name of the instance.
   const doubtful = lasting.flatMap(({ unsure, subject, sender }) => {
     const instance = instances.find(({ name }) => name === subject?.split(' ')[0])
     return unsure === true && sender !== undefined && instance !== undefined ? [{ instance, sender }] : []
@@ -36,10 +37,13 @@ export async function probeAdvertSenders(
         source === undefined || isRealServer
           ? undefined
           : await doesSenderHaveVip(instance, address, source, probes, deadline)
-      // A BACKUP receives the adverts of its MASTER.
-      const isQuiet = instances.every(instance => roleOf(locateVips(instance, network.holdings)) === 'MASTER')
+      // The multicast counter only shows this sender if all instances are MASTER: a BACKUP receives the adverts of its MASTER
+      // too.
+      const areAllMaster = instances.every(
+        instance => roleOf(locateVips(instance, network.holdings)) === 'MASTER',
+      )
       const sends =
-        hasVips === false && isQuiet && familyOf(address) === 4
+        hasVips === false && areAllMaster && familyOf(address) === 4
           ? await detectAdverts(instance.advertInterval ?? 1, probes, deadline)
           : undefined
       return { instance: instance.name, address, hasVips, sends }
@@ -50,7 +54,7 @@ export async function probeAdvertSenders(
 /** Picks the source address for the ping: a VIP on the interface of the instance. A router need not have a route back to it. */
 function findSource(instance: ExpectedInstance, sender: string, network: NetworkFacts): string | undefined {
   const family = familyOf(sender)
-  // If this director is a real server too, the other one probably is.
+  // A `quiet` VIP is on lo, so this director is a real server too. The other one probably is, and then always has the VIP.
   if (network.holdings.some(({ quiet }) => quiet)) return undefined
   return locateVips(instance, network.holdings).find(
     ({ vip, holding }) =>

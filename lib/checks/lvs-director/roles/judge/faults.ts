@@ -45,8 +45,8 @@ export function describeFaults(instances: readonly InstanceView[]): string {
 }
 
 /**
- * Formats the duration of the FAULT state: ` (for 40 min)`. The short form omits it:
- * `status` then reports how long no director has been MASTER.
+ * Formats the duration of the FAULT state: ` (for 40 min)`. It is marked as `forecast`, so that a short form can omit it:
+ * `lvs-checks status` then reports how long no director has been MASTER.
  */
 export function describeFaultAge(instances: readonly InstanceView[]): Phrase {
   const ages = instances.flatMap(instance => (isInFault(instance) ? (instance.lastRole?.seconds ?? []) : []))
@@ -127,6 +127,7 @@ export function judgeStuck({ facts: { stuck = [], now }, instances }: DirectorVi
   })
 }
 
+/** Reports each interface that instances use or track, and that is missing, down or without a carrier. */
 function judgeInterfaces(view: DirectorView): Finding[] {
   return uniq(view.instances.flatMap(instance => instance.downInterfaces)).map(device => {
     const users = view.instances.filter(instance => instance.downInterfaces.includes(device))

@@ -113,6 +113,10 @@ function summarizeInstance(instance: InstanceView): string {
   return `${expected.name} ${heldVipsOf(locations).length} of ${locations.length} VIPs`
 }
 
+/**
+ * Names the role for the output. `role` only shows where the VIPs are, so the log and the interfaces tell BACKUP from FAULT.
+ * `standby`: only scripts of --leader-script fail, which they do on purpose.
+ */
 function nameRole(instance: InstanceView): string {
   const { role, downInterfaces, log, failedScripts, leaderScripts } = instance
   const isStandby = leaderScripts.length > 0 && leaderScripts.length === failedScripts.length

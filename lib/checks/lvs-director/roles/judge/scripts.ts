@@ -47,6 +47,7 @@ export function describeScripts({ log, started, instances }: DirectorView): stri
   ]
 }
 
+/** True for a script of --leader-script that fails on purpose, because this host is not the leader of its database. */
 function isOfLeader(script: LogError, instances: readonly InstanceView[]): boolean {
   return instances.some(({ leaderScripts }) => leaderScripts.includes(script))
 }
@@ -73,6 +74,10 @@ function adviseStart({ program, hasUnit, unstarted }: StoppedProgram): Hint {
   ]
 }
 
+/**
+ * Makes the one finding for failed scripts that the same instances (`users`) track. It is `no-takeover` if no other director has
+ * taken the VIPs in time, OK for scripts of --leader-script, and otherwise `script-failed`.
+ */
 function judgeFailed(
   view: DirectorView,
   scripts: readonly LogError[],
@@ -110,8 +115,8 @@ function judgeFailed(
   const connected = users.filter(({ downInterfaces }) => downInterfaces.length === 0)
   const silent = listVipsAnsweredBy('nobody', view, connected)
   const answered = listVipsAnsweredBy('another host', view, connected)
-  const isFinal = seconds >= timeToTakeOver(users)
-  if (isFinal && silent.length > 0) {
+  const isTakeoverDue = seconds >= timeToTakeOver(users)
+  if (isTakeoverDue && silent.length > 0) {
     const silence = withVerb(silent, 'does not answer', 'do not answer')
     return report('no-takeover', say`${text}, and ${silence}${describeFaultAge(users)}`, {
       ...facts,
@@ -119,7 +124,7 @@ function judgeFailed(
       values: { ...values, holder: 'nobody' },
     })
   }
-  if (isFinal && held.length > 0) {
+  if (isTakeoverDue && held.length > 0) {
     // Only the script knows whether the service that it checks still works.
     return report('no-takeover', say`${text}, but no other director has taken over ${nameAddresses(held)}`, {
       ...facts,
@@ -132,9 +137,10 @@ function judgeFailed(
     const standby = `this host is not the leader: ${withVerb(names, 'fails', 'fail')}, as on each standby`
     return state('OK', standby, { details, observed })
   }
-  const mayBeMeant = names.length === 1 && stopped === undefined && held.length === 0 && silent.length === 0
+  const mayBeLeaderScript =
+    names.length === 1 && stopped === undefined && held.length === 0 && silent.length === 0
   const declare =
-    mayBeMeant && !view.options['leader-script'].includes(`${names}`)
+    mayBeLeaderScript && !view.options['leader-script'].includes(`${names}`)
       ? [fix(describeLeaderHint(`${names}`))]
       : []
   const actions = [...(hint ?? []), ...declare].slice(0, 2)

@@ -52,7 +52,10 @@ export function judgeLeftoverVips({ instances }: DirectorView): Finding[] {
   return [report('vip-bound-without-keepalived', text, { about, actions, details })]
 }
 
-/** Compares the VIPs on this host with the role that the instance has according to the log. */
+/**
+ * Compares the VIPs on this host with the role that the instance has according to the log (`lastRole`).
+ * `role` only comes from the VIPs: MASTER if all are here, BACKUP if none is, otherwise `partly`.
+ */
 export function judgeVips(view: DirectorView, instance: InstanceView): Finding[] {
   const { expected, locations, role, lastRole } = instance
   const held = heldVipsOf(locations)
@@ -86,7 +89,7 @@ export function judgeVips(view: DirectorView, instance: InstanceView): Finding[]
   return []
 }
 
-/** A restart also loads a waiting edit, which may be unfinished. */
+/** Advises a restart. If keepalived.conf has a change that is not loaded, a check of it comes first: it may be unfinished. */
 function adviseRestart({ loaded }: DirectorView): Hint {
   if (loaded !== 'no' && loaded !== 'soon') return [runCommand(daemon.restart)]
   return [
@@ -95,6 +98,7 @@ function adviseRestart({ loaded }: DirectorView): Hint {
   ]
 }
 
+/** True if the VIP is on another interface, or has another prefix length, than keepalived would give it. */
 function isCopy({ vip, holding }: VipLocation, usual: string | undefined): boolean {
   const device: string | undefined = vip.device ?? usual
   const isElsewhere: boolean = device !== undefined && (holding?.interface ?? device) !== device
