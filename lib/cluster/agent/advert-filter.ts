@@ -6,7 +6,10 @@ import { summarize } from '#wire/summarize.ts'
 
 const maxDrops = 20
 
-/** Lists the senders whose multicast adverts the firewall of this director would drop. */
+/**
+ * Lists the senders whose multicast VRRP adverts the firewall of this director would drop, for the response of its agent.
+ * `senders` are the networks of its instances, and parts of them. undefined if it drops none, or if the firewall is unknown.
+ */
 export function describeAdvertFilter(
   facts: LocalDirectorFacts,
   options: DirectorOptions,
@@ -16,6 +19,7 @@ export function describeAdvertFilter(
   const drops = judgeSenders(facts, options, firewall.value.ruleset, senders)
     .slice(0, maxDrops)
     .flatMap(({ finding, ...drop }) => {
+      // The user may have changed the state of this rule with --state.
       const { state = finding.state } = options.state.findLast(({ rule }) => rule === finding.rule) ?? {}
       return summarize({ ...finding, state }).problems.map(problem => ({ ...drop, problem }))
     })

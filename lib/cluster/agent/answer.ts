@@ -19,15 +19,16 @@ import { type SettingsWatch, saveSentSettings, watchSettings } from './settings/
 /**
  * Runs the checks of this host and builds the response. The response also has the settings of the host and the output of
  * each check, and on a director its description and the results of its own services. So one request is enough.
+ * The text to print is in `description` of the returned snapshot.
  */
 export async function answerAll(options: ClusterOptions, caller: Context): Promise<Snapshot> {
   const gaps: Gap[] = []
-  const own: Context = { ...caller, probes: { ...caller.probes, noteGap: gap => void gaps.push(gap) } }
-  const watch: SettingsWatch = watchSettings(own)
-  const context: Context = { ...own, probes: watch.probes }
+  const gapNoting: Context = { ...caller, probes: { ...caller.probes, noteGap: gap => void gaps.push(gap) } }
+  const watch: SettingsWatch = watchSettings(gapNoting)
+  const context: Context = { ...gapNoting, probes: watch.probes }
   const { probes, deadline } = context
   const outputs: Output[] = [[versionCall, exitCodes.UNKNOWN, `${versionCall[0]} ${version}\n`]]
-  // The arguments of check_vip_service, and each URL, may contain secrets.
+  // The output of check_vip_service, or of a call with a URL (-u), is not sent: its arguments may contain secrets.
   const onResult: Context['onResult'] = (words, { exitCode, stdout }) =>
     void (
       !words.some(word => /^(?:check_vip_service$|-u|--ur)/.test(word)) &&
@@ -40,6 +41,7 @@ export async function answerAll(options: ClusterOptions, caller: Context): Promi
     const began: number = deadline.today()
     return { ...(await gatherOwnHost(given, { ...context, ...more })), began, ended: deadline.today() }
   }
+  // An extra call of check_lvs_director asks for the description of this director. Any other one checks its own services.
   const answer = async (call: string): Promise<MoreAnswers> => {
     if (splitWords(call)[0] !== 'check_lvs_director')
       return { services: writeAnswer(await gather({ ...options, call: [call], since: undefined })) }
@@ -49,6 +51,7 @@ export async function answerAll(options: ClusterOptions, caller: Context): Promi
   const running: Promise<Snapshot> = gather(options, { onResult, onChecked: watch.onChecked })
   const isNrpe: boolean = probes.environment('NRPE_PROGRAMVERSION').ok
   const calls = isNrpe ? await findInNrpe(options.call, probes) : options.with
+  // The extra calls wait a moment, so that check_vip_conflict can send its requests first.
   if (calls.length > 0) await waitUntilIdle(headStartMs, running, deadline)
   // A failed extra part must not cost the results.
   // The monitoring host requests a missing part separately, and then sees the error.
@@ -58,7 +61,8 @@ export async function answerAll(options: ClusterOptions, caller: Context): Promi
   const [snapshot, ...added] = await Promise.all([running, ...more])
   const all: MoreAnswers = Object.assign({}, ...added, { outputs: renderFacts(outputs) })
   const sections: SettingsSection[] = await watch.finish()
-  await saveSentSettings(snapshot.layout.name, snapshot.began, sections, own)
+  await saveSentSettings(snapshot.layout.name, snapshot.began, sections, gapNoting)
+  // NRPE limits the size of a response. So the main part is compressed if the others would not fit otherwise.
   const reserved: number = isNrpe ? JSON.stringify([all, sections]).length : 0
   const sent: string = addAnswers(writeAnswer(addStateDirectoryGap(snapshot, gaps), reserved), all, isNrpe)
   return { ...snapshot, description: addSettings(sent, sections, isNrpe) }

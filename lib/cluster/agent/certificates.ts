@@ -12,9 +12,14 @@ import type { CertificateChain } from '#wire/certificate.ts'
 import type { Report } from '#wire/report.ts'
 import { summarize } from '#wire/summarize.ts'
 
+/** A threshold in days that only an expired certificate violates. */
 const untilExpired: Range = { start: 0, end: Infinity, inside: false }
 
-/** Extracts the certificates and their expiry from the facts of check_vip_service, whose result only names the worst problem. */
+/**
+ * Extracts the certificates and their expiry from the facts of check_vip_service, whose result only names the worst problem.
+ * Without --certificate, it only returns the first expiry. If one expires soon, `withoutWarning` is the result that the
+ * check would have if only expired certificates counted.
+ */
 export function summarizeCertificates(
   call: Call,
   facts: unknown,

@@ -3,7 +3,7 @@ import { Semaphore, waitAtMost, waitUntilIdle } from '@lvs/host/probes'
 const atOnce = 12
 
 /**
- * Milliseconds after which the next item begins.
+ * Milliseconds after which an item frees its turn for the next one, although it has not ended.
  * A check that takes longer only waits for the network, and must not hold up the others.
  */
 const maxTurnMs = 100

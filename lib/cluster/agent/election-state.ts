@@ -22,7 +22,10 @@ interface TrackerLogEvidence extends TrackingLog {
   readonly instances: LogFacts['instances']
 }
 
-/** Returns the election state (priority and trackers) of each instance of this director, by instance name. */
+/**
+ * Returns the election state (priority and trackers) of each instance of this director, by instance name.
+ * The map is empty unless keepalived is known to have loaded its present files.
+ */
 export function findElectionStates(facts: LocalDirectorFacts): Map<string, InstanceElectionState> {
   const instances = facts.expected.ok ? facts.expected.value.instances : []
   if (instances.length > maxInstances || findLoaded(facts, 0) !== 'yes') return new Map()
@@ -38,7 +41,7 @@ function readLogged(facts: LocalDirectorFacts): TrackerLogEvidence {
   const log = valueIfOk(facts.log)
   const { tracking = { scripts: [], processes: [], priorities: [], refused: [] }, instances = [] } = log ?? {}
   const since = log?.knowsKeepalived === true && log.tracking !== undefined ? log.completeSince : undefined
-  // The log is exact to a second.
+  // The log is complete if it reaches back to the start of keepalived. Its times are only exact to a second, so 2 s are allowed.
   const isComplete =
     since !== undefined && (log?.hasStart === true || since <= (findStartTime(facts) ?? 0) + 2_000)
   return { ...tracking, instances, isComplete, now: facts.now }
@@ -71,15 +74,18 @@ function findState(
   { kind, name, program, interval = 1, isReversed, ignoredFor }: Tracker,
   logged: TrackerLogEvidence,
 ): Pick<TrackerState, 'state' | 'refusal'> {
+  // The state of a tracker with `reverse`, or of one that keepalived ignores, is not taken from the log.
   if (isReversed || ignoredFor) return { state: 'unknown' }
   if (kind === 'process') {
     const fails = findNamed(logged.processes, name)?.fails
     return { state: fails === undefined ? 'unknown' : fails ? 'fails' : 'succeeds' }
   }
   if (kind !== 'script') return { state: 'unknown' }
+  // A logged event still applies for two intervals of the script, plus 5 s.
   const lately = logged.now - (2 * interval + 5) * 1000
   const refusal = findRefusal(program, lately, logged)
   if (refusal !== undefined) return { state: 'not run', refusal }
+  // `skipped` is when keepalived last skipped a run, because the one before had not ended.
   const { fails, exitCode, skipped = 0 } = findNamed(logged.scripts, name) ?? {}
   if (fails) return { state: 'fails' }
   if (exitCode) return { state: 'begins to fail' }

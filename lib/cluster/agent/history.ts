@@ -29,7 +29,7 @@ const maxEvents = 1_000
  */
 const repeatWindowMs = 10_000
 
-/** Returns the events on this director in the last `seconds`. */
+/** Returns the events on this director in the last `seconds`. `begins` is set if they are only known from that later time. */
 export async function readHistory(
   seconds: number,
   director: LocalDirectorFacts,
@@ -109,7 +109,11 @@ function note(time: number | undefined, text: string): LogEvent[] {
 /** The maximum number of disruptions for all instances together. The response of an agent must stay short. */
 const maxDisruptions = 200
 
-/** Summarizes what the log of this director shows about an instance. Returns undefined if the check cannot rely on the log. */
+/**
+ * Summarizes what the log of this director shows about an instance. Returns undefined if the check cannot rely on the log:
+ * nobody writes it any more (`silence`), or it has no line of keepalived.
+ * `upsets` are the disruptions, `idle` is the time since the instance was last MASTER, and `master` is how it became that.
+ */
 export function describePast(
   name: string,
   { log, now, keepalived }: LocalDirectorFacts,
@@ -120,6 +124,7 @@ export function describePast(
   const { steps = [], idle } = own ?? {}
   const ago = (time: number): number => Math.max(0, Math.round((now - time) / 1000))
   const disruptions = steps.flatMap(({ time, cause, isUpset: isDisruption }, at) => {
+    // A disruption with a cause on another host, such as missing adverts, lasts until the next change of the state.
     const end = externalCauseKinds.includes(cause.kind) ? steps.slice(at + 1).find(({ to }) => to) : steps[at]
     return isDisruption ? { ...cause, seconds: ago(time), ended: ago(end?.time ?? now) } : []
   })

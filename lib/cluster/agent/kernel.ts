@@ -35,6 +35,7 @@ import { sumBy } from 'es-toolkit/math'
 import type { HostView } from '#wire/answer.ts'
 import { type Context, secondsLeft } from './run-check.ts'
 
+/** The sysctls and connections of IPVS. A fingerprint identifies a connection, so that two directors can be compared. */
 export interface IpvsKernelState extends Pick<SimulatedIpvsState, 'settings' | 'sample'> {
   /** Why the list of connections is unknown. */
   readonly problem?: Failure
@@ -67,6 +68,7 @@ export async function readKernel(pid: number | undefined, probes: Probes): Promi
   const isWhole = text.value.length < sampleSize - maxLineLength
   const connections: IpvsConnection[] = parseConnections(text.value)
   const { prints, ...counts } = summarizeConnections(text.value, connections)
+  // The persistence templates (`remembered`) are lines of the list too, but no connections.
   const templates: number = sumBy(counts.remembered, ([, clients]) => clients)
   const entries: number = text.value.split('\n').length - templates
   const sample = { isWhole, hasFingerprints: isWhole && prints !== undefined, ...counts }
@@ -88,15 +90,17 @@ export async function describeKernel(
   own: IpvsKernelState,
   probes: Probes,
 ): Promise<SimulatedIpvsState | undefined> {
+  // A table from a file (`saved`) says nothing about this kernel.
   if (!table.ok || !expected.ok || table.value.saved || table.value.noModule) return undefined
   const { pid, source, services } = table.value
   const isElsewhere = isTableElsewhere(expected.value, director)
-  const isKnown = expected.value.global.ipvsNamespace === undefined && pid !== undefined
+  // The table of another namespace can be read through the pid of keepalived, unless IPVS has a namespace of its own.
+  const isReachable = expected.value.global.ipvsNamespace === undefined && pid !== undefined
   const {
     prints = [],
     settings,
     sample,
-  } = !isElsewhere ? own : isKnown ? await readKernel(pid, probes) : nothing
+  } = !isElsewhere ? own : isReachable ? await readKernel(pid, probes) : unknownState
   // `ipvsadm -S` shows no connections.
   return { settings, sample, services: source === 'save' ? undefined : listLoads(services, prints) }
 }
@@ -109,7 +113,7 @@ function isTableElsewhere({ global }: ExpectedTableFacts, director: LocalDirecto
   )
 }
 
-const nothing: IpvsKernelState = { settings: {} }
+const unknownState: IpvsKernelState = { settings: {} }
 
 function listLoads(
   services: readonly TableService[],
@@ -162,10 +166,12 @@ export async function gatherTraffic(
   const takeovers = (director?.log?.ok ? director.log.value.instances : []).flatMap(({ last }) =>
     last?.to === 'MASTER' && last.time <= time ? last.time : [],
   )
+  // Just after a failover, queued SYNs of clients that have given up would look like failures.
   const connections = withoutQueued(list.connections, (time - Math.max(0, ...takeovers)) / 1000)
   const total: number = services
     .flatMap(({ servers }) => servers)
     .reduce((sum, { active = 0, inactive = 0 }) => sum + active + inactive, 0)
+  // If the list is only a sample, each entry stands for so many connections.
   const oneIn = sample?.isWhole ? undefined : Math.max(1, Number((total / list.entries).toFixed(1)))
   const readAgain = async (): Promise<IpvsConnection[] | undefined> => {
     const text: Outcome<string> = await readList(pid, probes)
@@ -178,7 +184,7 @@ export async function gatherTraffic(
   return undefinedIfEmpty(all)
 }
 
-const maxSeconds = 2
+const counterSeconds = 2
 
 /**
  * Reads the traffic counters of each virtual server. No verdict needs them, so a failure only leaves them unknown.
@@ -192,9 +198,9 @@ export async function gatherCounters(
 ): Promise<HostView['counters']> {
   // ipvsadm would load the module, and it only sees its own network namespace.
   if (!table.ok || !expected.ok || table.value.saved || table.value.services.length === 0) return undefined
-  if (isTableElsewhere(expected.value, director) || secondsLeft(deadline) < maxSeconds) return undefined
+  if (isTableElsewhere(expected.value, director) || secondsLeft(deadline) < counterSeconds) return undefined
   if (!mayUseSudo && !(await hasNetAdmin(probes))) return undefined
-  const counters = valueIfOk(await readServiceCounters([], probes, withinSeconds(maxSeconds, deadline)))
+  const counters = valueIfOk(await readServiceCounters([], probes, withinSeconds(counterSeconds, deadline)))
   if (counters === undefined) return undefined
   return table.value.services.flatMap(({ service, servers }) => {
     const key = formatService(service)

@@ -12,7 +12,9 @@ import { type NrpeLine, parseNrpeLines, readNrpeLines } from './nrpe-lines.ts'
 const fileLimit = 4_000_000
 const nameLimit = 200_000
 
-/** Returns the checks that a director runs if the agent has no commands of its own: Icinga 2 sends them with each request. */
+/**
+ * Returns the usual checks of a director, for a host without NRPE commands. Icinga 2, for example, sends them with each request.
+ */
 export function listCallsOfDirector(config: string): string[][] {
   return [
     ['check_lvs_director'],
@@ -37,6 +39,7 @@ export function readOwnNrpeLines(probes: Probes): Promise<NrpeLine[]> {
   return readNrpeLines({
     async read(path) {
       const text = await readTextFile(path, fileLimit, probes)
+      // The privileged helper refuses the call if a user other than root may change this file.
       if (text.ok) probes.helper?.demandRoot(path)
       return valueIfOk(text)
     },
@@ -69,7 +72,7 @@ export function listCalls(commands: NrpeConfig['commands'], checks: readonly str
   )
   // One command line may have several names.
   const calls: string[][] = listCommandCalls(Object.fromEntries(uniq(own).entries()), checks)
-  // The cluster tool has no services to which it could leave the pools.
+  // --only-differences leaves the pools to services of their own, which the cluster tool does not have.
   return calls.map(words => words.filter(word => word !== '--only-differences'))
 }
 

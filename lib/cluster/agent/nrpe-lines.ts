@@ -64,7 +64,9 @@ export function parseNrpeLines(lines: readonly NrpeLine[]): NrpeConfig {
   return parseNrpeConfig(lines.map(({ content }) => content).join('\n'))
 }
 
-/** A user in the systemd unit wins, because only root can change to `nrpe_user`. */
+/**
+ * Returns the user that runs the commands of NRPE. A user in the systemd unit wins, because only root can change to `nrpe_user`.
+ */
 export function chooseNrpeUser(lines: readonly NrpeLine[], ofUnit: string | undefined): string | undefined {
   return ofUnit && ofUnit !== 'root' ? ofUnit : parseNrpeLines(lines).user
 }

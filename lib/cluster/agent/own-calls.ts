@@ -35,6 +35,7 @@ export async function findOwnCalls(context: Context, hasNoKeepalived = false): P
     ([name, line]) => !(Object.hasOwn(checks, name) && isSample(line, name)),
   )
   const calls = listCalls(Object.fromEntries(own), Object.keys(checks))
+  // The names of generated commands begin with `lvs_`. They are complete, so no usual check is added.
   if (own.some(([name]) => name.startsWith('lvs_')) && calls.length > 0) return calls
   const usual = await chooseUsualCalls(context)
   return [...calls, ...usual.filter(([check]) => !calls.some(([name]) => name === check))]
@@ -56,6 +57,7 @@ async function chooseUsualCalls(context: Context): Promise<Calls> {
     : chooseByVips(context)
 }
 
+/** True if an NRPE command has no options but the default file, as in the sample configuration. */
 function isSample(line: string, check: string): boolean {
   return line.endsWith(`/${check}`) || line.endsWith(`/${check} --config ${defaultConfigs[0]}`)
 }

@@ -62,7 +62,10 @@ const noRoleFailure = describeFailure(
   ],
 )
 
-/** Runs all checks of this host. */
+/**
+ * Runs the checks in `options.call`, or else the usual ones of this host. Returns a snapshot with their reports and one view.
+ * `options.agent` is true if the monitoring host has asked, and false for a run on the host itself.
+ */
 export async function gatherOwnHost(options: ClusterOptions, context: Context): Promise<UntimedSnapshot> {
   const { probes, deadline } = context
   const host = (await readHostName(probes)).split('.', 1)[0] || 'localhost'
@@ -72,9 +75,11 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
       : await findOwnCalls(context, options['no-keepalived'])
   if (calls.length === 0) return { problem: noRoleFailure, layout: emptyLayout(host), reports: [], views: [] }
   const before = await readLocalAddresses('/proc/net', probes)
-  // The checks of two directors take different times, but both agents start at the same moment.
+  // The connections are read before the checks, so that two directors are comparable: their agents start at the same moment.
   const hasTable = calls.some(([check]) => check === 'check_ipvs_drift')
-  const early = hasTable ? { ...(await readKernel(undefined, probes)), time: deadline.today() } : undefined
+  const firstKernelReading = hasTable
+    ? { ...(await readKernel(undefined, probes)), time: deadline.today() }
+    : undefined
   const isForServices: boolean = calls.every(call => call.includes('--local-service'))
   // The check reads the proxies in the same moment, so this costs nothing.
   const proxies = isForServices ? findProxies(probes, deadline) : undefined
@@ -96,8 +101,8 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
       ? describeRealServer(host, listRealServerFacts(checked))
       : describeDirector(host, instances ?? [], drift)
   // For an agent, the monitoring host names the local services itself.
-  const isAlone = director !== undefined && !options.agent && options.call.length === 0
-  const localCall = isAlone ? await findLocalCall(layout, context) : undefined
+  const isLocalRun = director !== undefined && !options.agent && options.call.length === 0
+  const localCall = isLocalRun ? await findLocalCall(layout, context) : undefined
   if (localCall !== undefined) checked.push(await runCheck(localCall, context))
   const services = listReadiness(checked)
   const programs = listRealServerFacts(checked).flatMap(({ local }) => local?.programs ?? [])
@@ -111,14 +116,14 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
   > => {
     const [segments, forwarded] = await Promise.all([
       followSegments?.(layout.realServers.flatMap(({ addresses }) => addresses)),
-      drift && early && gatherTraffic(drift, director, early, noteSource, context),
+      drift && firstKernelReading && gatherTraffic(drift, director, firstKernelReading, noteSource, context),
     ])
     const ofList = sources.filter(({ name }) => name === connectionList)
     const hasAllTraffic = (ofList.length > 0 && ofList.every(({ isReadable }) => isReadable)) || undefined
     return { segments, forwarded, hasAllTraffic, sources: limitSources(sources) }
   }
   const mayUseSudo = checked.some(run => run.options?.firewall === true)
-  // Only the clock of the monitoring host counts.
+  // An agent sends no time, because only the clock of the monitoring host counts.
   const time = options.agent ? undefined : deadline.today()
   return {
     layout: { ...layout, isOneHost: true },
@@ -134,7 +139,8 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
         instances,
         manager: director?.manager,
         table: drift && listRows(drift),
-        kernel: drift && early && (await describeKernel(drift, director, early, probes)),
+        kernel:
+          drift && firstKernelReading && (await describeKernel(drift, director, firstKernelReading, probes)),
         counters: drift && (await gatherCounters(drift, director, mayUseSudo, context)),
         ...(director && (await describeAddresses(director, context))),
         links: director && (await describeLinks(director, probes)),
@@ -146,7 +152,8 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
         programs:
           programs.length === 0
             ? undefined
-            : programs.map(({ full: _f, nearlyFull: _n, change: _c, rivals: _r, error, ...each }) =>
+            : // The reports of the checks already have the reached limits, a failed change and a second proxy.
+              programs.map(({ full: _f, nearlyFull: _n, change: _c, rivals: _r, error, ...each }) =>
                 options.agent ? { ...each, error } : each,
               ),
         served: options.agent
@@ -165,10 +172,10 @@ export const headStartMs = 100
 
 /** Runs the given checks. check_vip_conflict starts first: it mostly waits for responses, so the other checks can use this time. */
 async function runOwnChecks(calls: readonly (readonly string[])[], context: Context): Promise<CheckRun[]> {
-  const probes = calls.find(([name]) => name === 'check_vip_conflict')
-  const first = probes && runCheck(probes, context)
+  const conflictCall = calls.find(([name]) => name === 'check_vip_conflict')
+  const first = conflictCall && runCheck(conflictCall, context)
   if (first !== undefined) await waitUntilIdle(headStartMs, first, context.deadline)
-  return runInTurns(calls, words => (first && words === probes ? first : runCheck(words, context)))
+  return runInTurns(calls, words => (first && words === conflictCall ? first : runCheck(words, context)))
 }
 
 const maxAddresses = 500
@@ -236,11 +243,12 @@ async function findMoved(
   const held = new Set(addressesOf(network.value.holdings))
   const now = await readLocalAddresses('/proc/net', probes)
   if (!now.ok || !before.ok) return new Set()
-  // /proc also lists local routes, so an address must be new there.
+  // /proc also lists local routes, which `held` lacks. So an address only counts as arrived if it is new in /proc.
   const arrived = new Set(now.value).difference(new Set(before.value)).difference(held)
   return held.difference(new Set(now.value)).union(arrived)
 }
 
+/** Returns the role and the VIPs of each VRRP instance. `moved` are the addresses that came or went since the check read them. */
 function listInstances(facts: LocalDirectorFacts, moved: ReadonlySet<string>): Instance[] | undefined {
   const { expected, network, keepalived, log } = facts
   if (!expected.ok || !network.ok) return undefined
@@ -248,7 +256,7 @@ function listInstances(facts: LocalDirectorFacts, moved: ReadonlySet<string>): I
   const logged = new Map(
     log?.ok === true ? log.value.instances.map(instance => [instance.instance, instance.last?.to]) : [],
   )
-  const standings = findElectionStates(facts)
+  const electionStates = findElectionStates(facts)
   return expected.value.instances.map(instance => {
     const places = locateVips(instance, network.value.holdings)
     const [held = [], notHeld = []] = [true, false].map(is =>
@@ -270,7 +278,7 @@ function listInstances(facts: LocalDirectorFacts, moved: ReadonlySet<string>): I
       notHeld,
       isJustTaken: held.some(vip => moved.has(vip)) || undefined,
       sources: instance.group === undefined ? undefined : listSources(instance, network.value),
-      standing: standings.get(instance.name),
+      standing: electionStates.get(instance.name),
       past: describePast(instance.name, facts),
     }
   })
@@ -285,6 +293,7 @@ function listRows(facts: DriftFacts): TableRow[] | undefined {
   return table.value.services.map(({ service, scheduler, servers }) => ({
     key: formatService(service),
     scheduler,
+    // The sorry server is active, in an entry that looks like that of a real server.
     ...(sorry.has(service) && { hasSorryTwin: true }),
     servers: servers.map(({ address, port, forward, weight, active = 0, inactive = 0 }) => [
       address,

@@ -21,6 +21,9 @@ const check = 'check_lvs_realserver'
 /** Limits for one call of the check, which handles at most 2,000 services. */
 const max = { vipsOfCall: 20, ports: 100 }
 
+/**
+ * Runs check_lvs_realserver for each forwarding method, with all VIPs and listening ports of this host. Returns one line of JSON.
+ */
 export async function answerReadiness(context: Context): Promise<string> {
   const began: number = context.deadline.today()
   const gathered = await checkAll(context)
@@ -47,6 +50,7 @@ async function checkAll(context: Context): Promise<Pick<Snapshot, 'problem' | 'r
     ...listCalls(vips, ports),
   ]
   const checked = await runInTurns(calls, words => runCheck(words, context))
+  // The local routes may only prove a missing VIP if no VIP or port was left unchecked.
   const isWhole: boolean = ports.length <= max.ports && vips.length <= maxChecked
   const [tunnelEnds, accepted] = await Promise.all([
     describeTunnelEnds(listRealServerFacts(checked), context),

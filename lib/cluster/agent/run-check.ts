@@ -111,8 +111,9 @@ export async function runCheck(
       ? notChecked(name, target, `${late}: ${overload.text}`, 'timeout', overload.hint)
       : notChecked(name, target, `${late} within ${deadline.seconds} s`, 'timeout', [fix('Use a larger -t')])
   }
+  // A hurried check has no -t of its own, and may end a wait early if its result is clear.
   const isHurried = !hasNamed(listGiven(call), 'timeout')
-  // Only -t extends the time here: one hanging service must not delay the result for the whole cluster.
+  // Alone, such a check may extend its default timeout (`neededSeconds`). Here it must not delay the whole cluster.
   const timeout = isHurried && call.mode.neededSeconds ? commonOptions.timeout.fallback : call.values.timeout
   const values = { ...call.values, timeout: Math.min(timeout, left) }
   using _ = context.progress?.waitFor(subject)

@@ -13,7 +13,7 @@ import type { Segments } from '#wire/traffic.ts'
 import { type PeerSegments, parsePeerSegments } from './resources/parse.ts'
 import type { Context } from './run-check.ts'
 
-const sample = { size: 56, packets: 150, interval: 0.01, seconds: 3 }
+const pingOptions = { size: 56, packets: 150, interval: 0.01, seconds: 3 }
 const maxNeighbours: number = 4
 /**
  * Bounds for the lost pings to one neighbour. Fewer than `fewest` count as none.
@@ -21,11 +21,11 @@ const maxNeighbours: number = 4
  */
 const pingLossBounds = { fewest: 2, share: 0.6 }
 /** The milliseconds that must be left for the pings and for all that follows them. */
-const redundancy: number = 5_000
+const reserveMs: number = 5_000
 
 /**
  * Starts to measure retransmissions. Call it before the checks, and the returned function after them.
- * So even the first run has two samples without a pause.
+ * So even the first run has two samples without a pause. In the result, a segment is a request, and a resent one has failed.
  */
 export async function watchSegments(
   context: Context,
@@ -59,7 +59,7 @@ export async function watchSegments(
     // A lasting loss must not become the baseline.
     const traffic: Traffic = { ...own, usual: undefined }
     const isSuspicious: boolean =
-      findImpact(traffic, { limit }) !== undefined && remaining(deadline) > redundancy
+      findImpact(traffic, { limit }) !== undefined && remaining(deadline) > reserveMs
     return { traffic, ...(isSuspicious && (await gatherLossEvidence(realServers, context))) }
   }
 }
@@ -98,6 +98,7 @@ async function gatherLossEvidence(
   const servers = new Set([...realServers, ...backends.map(({ address }) => splitAddress(address).host)])
   const [worst, ...others]: PeerSegments[] = parsePeerSegments(valueIfOk(output) ?? '')
   const sum = (key: 'sent' | 'resent'): number => sumBy(others, other => other[key])
+  // The peer with the most retransmissions is pinged first if it is a server. If it is a client, it is not pinged.
   const neighbours: string[] = (valueIfOk(known) ?? [])
     .filter(({ mac, state, address }) => mac && !isUnanswered(state) && !address.startsWith('fe80:'))
     .toSorted(orderBy(({ updated }) => updated ?? 0))
@@ -105,7 +106,9 @@ async function gatherLossEvidence(
     .filter(address => address !== worst?.address || worst.resent === 0 || servers.has(address))
     .toSorted(orderBy(address => address !== worst?.address))
     .slice(0, maxNeighbours)
-  const replies = await Promise.all(neighbours.map(target => probes.ping({ target, ...sample }, deadline)))
+  const replies = await Promise.all(
+    neighbours.map(target => probes.ping({ target, ...pingOptions }, deadline)),
+  )
   const pings = replies.flatMap((reply, at) => {
     const server: string | undefined = servers.has(neighbours[at]) ? neighbours[at] : undefined
     const { sent = 0, received = 0 } = valueIfOk(reply) ?? {}

@@ -10,6 +10,7 @@ import type { Context } from './run-check.ts'
 
 const maxPorts: number = 200
 
+/** Returns the traffic of each TCP port from the nginx or HAProxy of this real server, or undefined if there is none. */
 export async function gatherServedTraffic(
   facts: readonly RealServerFacts[],
   noteSource: NoteSource,

@@ -13,7 +13,7 @@ import type { Context } from './run-check.ts'
 /** Limits that keep the response small enough for NRPE. */
 const max = { groups: 100, services: 200, devices: 100 }
 
-/** Lists the tunnels in the keepalived.conf of a director. */
+/** Lists the tunnels in the keepalived.conf of a director. Services with the same tunnel and real servers share one entry. */
 export function listTunnels({ expected }: DriftFacts): SentTunnel[] | undefined {
   const all = (expected.ok ? expected.value.virtualServers : []).values().flatMap(block => {
     const servers = [...block.realServers, block.sorryServer ?? []]
@@ -40,8 +40,8 @@ export function listTunnels({ expected }: DriftFacts): SentTunnel[] | undefined 
 }
 
 /**
- * Lists the tunnel devices and FOU ports of a real server.
- * Returns undefined unless options have named a service with TUN: options do not name the type of the tunnel.
+ * Lists the tunnel devices and FOU ports of a real server, if only options have named a service with TUN (it has no `rip`).
+ * Options do not name the type of the tunnel, so the monitoring host must compare it. Otherwise returns undefined.
  */
 export async function describeTunnelEnds(
   checked: readonly RealServerFacts[],

@@ -17,6 +17,7 @@ interface NeededUnit {
   readonly script?: string
 }
 
+/** Reports keepalived and the units of the director's own services if they run, but are disabled. */
 export async function judgeUnits(
   director: LocalDirectorFacts | undefined,
   checked: readonly CheckRun[],
@@ -42,11 +43,12 @@ function listProgramUnits(checked: readonly CheckRun[]): NeededUnit[] {
     report.states?.some(given => isDeepStrictEqual(given, takeoverDeclaration)),
   )
   return listRealServerFacts(checked).flatMap(({ local }) => {
-    // Without keepalived.conf, the scripts are unknown.
+    // `ownConfig` is set if keepalived.conf is unreadable. Its scripts are then unknown, so no unit is reported.
     const { programs = [], takeover = {} } = local?.ownConfig === undefined ? (local ?? {}) : {}
     return programs.flatMap(({ unit, services }): NeededUnit[] => {
       const [evidence] = services.flatMap(key => takeover[key] ?? [])
       if (unit === undefined) return []
+      // `evidence` names (`by`) a script that may start the service at a failover. Without one, the boot must start it.
       if (!mayBeSetUp(evidence) || evidence.by === byNameServer) return [{ unit }]
       return isDeclared || evidence.seen === 'at a failover' ? [] : [{ unit, script: evidence.by }]
     })

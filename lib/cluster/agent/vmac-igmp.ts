@@ -1,5 +1,5 @@
 /**
- * The IGMP report that a vmac sends when it rejoins the VRRP group at each reload.
+ * Finds the instances whose vmac would send an IGMP report when it rejoins the VRRP group at a reload.
  * keepalived adds a firewall rule that stops these reports, but only at its start.
  */
 

@@ -1,4 +1,8 @@
-/** Finds out on an agent whether a reboot restores all that the cluster needs from this host, for `what-if --reboot`. */
+/**
+ * Finds out on an agent whether a reboot restores all that the cluster needs from this host, for `what-if --reboot`.
+ * Each item gets an `effect`: `restored`, `lost` (certainly), or `not found` (the host may restore it in an unseen way).
+ * Its `topics` are the kinds of files that could still restore it, if the agent cannot read one of them.
+ */
 
 import { deflateSync } from 'node:zlib'
 import {
@@ -27,8 +31,9 @@ import { type OwnKeepalived, type Roles, readRoles } from './roles.ts'
 import type { BootNeedResult } from './search.ts'
 
 /** The maximum size of the response in bytes. NRPE silently cuts it at 64 KiB. */
-const limit = 60_000
+const maxBytes = 60_000
 
+/** How the output names each topic whose files were not checked. */
 const subjects: Readonly<Record<Topic, string>> = {
   units: 'a service',
   scripts: 'a script of the boot',
@@ -53,15 +58,16 @@ export async function answerBoot(
   return writeBoot(roles.ok ? success(await compareWithBoot(roles.value, probes, deadline)) : roles)
 }
 
+/** Serializes the response. A long one is compressed, and one that is still too long becomes an error. */
 export function writeBoot(answer: Outcome<BootAnswer>): string {
   if (!answer.ok)
     return `${JSON.stringify({ boot: bootFormat, problem: { text: answer.text, actions: answer.hint } })}\n`
   const plain: string = JSON.stringify({ boot: bootFormat, ...answer.value })
-  if (Buffer.byteLength(plain) < limit) return `${plain}\n`
+  if (Buffer.byteLength(plain) < maxBytes) return `${plain}\n`
   const packed: string = deflateSync(plain).toString('base64')
-  return packed.length < limit
+  return packed.length < maxBytes
     ? `${JSON.stringify({ boot: bootFormat, packed })}\n`
-    : writeBoot(failure('malformed', `its answer is too long: the limit is ${limit} bytes`))
+    : writeBoot(failure('malformed', `its answer is too long: the limit is ${maxBytes} bytes`))
 }
 
 /** Lists what the cluster needs from this host, and looks for the place that restores each after a boot. */
@@ -108,6 +114,10 @@ function listCommands(director: OwnKeepalived | undefined): KnownBootInputs['com
     }))
 }
 
+/**
+ * With reload_check_config, each mistake in keepalived.conf prevents the start. Returns undefined without that keyword.
+ * `insecure`: the file has scripts, but no enable_script_security.
+ */
 function findStrictness({ lines, model }: OwnKeepalived): BootAnswer['strict'] {
   if (!lines.some(({ text }) => /^reload_check_config\b/.test(text))) return undefined
   const hasScripts: boolean = model.scripts.some(
@@ -158,7 +168,7 @@ function addLookalikeCharacterObstacle(found: BootNeedResult, { files }: Boot): 
   return found
 }
 
-/** Downgrades a loss to "not found" if an unreadable file could prevent it. */
+/** Downgrades a loss to "not found" if an unreadable file could prevent it. `hiddenBy` is the index of that file's gap. */
 function qualifyByUnreadFiles({ topics = [], ...fact }: BootNeedResult, unread: readonly Unread[]): BootFact {
   if (fact.effect === 'restored') return fact
   const at: number = unread.findIndex(({ topic }) => topic !== 'cron' && topics.includes(topic))

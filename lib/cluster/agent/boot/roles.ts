@@ -1,3 +1,4 @@
+/** Finds out what this host does in its cluster, so that `what-if --reboot` knows what a boot must restore. */
 import { type ForwardedService, lacksKeepalived, listExpected, listOtherServers } from '@lvs/checks/facts'
 import { directorOptions, realServerOptions } from '@lvs/checks/options'
 import type { Protocol } from '@lvs/host/addresses'

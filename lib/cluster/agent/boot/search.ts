@@ -1,6 +1,7 @@
 /**
  * Decides whether a boot restores one item (an address, a module, a rule), from the effects of the units, scripts and files
- * that the boot runs.
+ * that the boot runs. Only the effects of one `task` have a known order. `isSure`: the boot certainly reaches the effect,
+ * or would without its `obstacle`. `isUndone`: it removes the item. `not found` means neither restored nor certainly lost.
  */
 
 import type { Boot, BootEffect, Obstacle, Topic } from '@lvs/host/boot'
@@ -11,6 +12,7 @@ export type BootSearchResult = BootOutcome & { readonly topics?: readonly Topic[
 /** An item that the cluster needs from this host, and whether a boot restores it. */
 export type BootNeedResult = BootRequirement & BootSearchResult
 
+/** Caches the effects by kind. A mention (a word in a text that the agent cannot interpret) is under a space and its name. */
 const indexes = new WeakMap<readonly BootEffect[], Map<string, BootEffect[]>>()
 
 /** Returns the effects of this kind with one of these names, in boot order, and the texts that only mention the first name. */
@@ -80,7 +82,7 @@ export function concludeUnparsedPlace(place: string, topics: readonly Topic[]): 
   return concludeFromObstacle(place, { reason: 'unknown form', name: place }, topics)
 }
 
-const uncertain: readonly Obstacle['reason'][] = [
+const uncertainReasons: readonly Obstacle['reason'][] = [
   'not called',
   'not read',
   'unknown restart policy',
@@ -90,12 +92,12 @@ const uncertain: readonly Obstacle['reason'][] = [
 ]
 
 /**
- * True if the obstacle certainly prevents the effect.
- * With CR LF in only some lines, the other lines of a script may still work.
+ * True if the obstacle certainly prevents the effect. `isUnused`: nothing seems to run this script, so it may be an old copy.
+ * CR LF (`line ends`) only counts in the first line, because otherwise the other lines of a script may still work.
  */
 function isCertain(obstacle: Obstacle | undefined): boolean {
   if (obstacle === undefined || obstacle.isUnused) return false
-  return obstacle.reason === 'line ends' ? obstacle.line === 1 : !uncertain.includes(obstacle.reason)
+  return obstacle.reason === 'line ends' ? obstacle.line === 1 : !uncertainReasons.includes(obstacle.reason)
 }
 
 /** Returns the result for an item that was not found. An unreadable file of these topics may still restore it. */

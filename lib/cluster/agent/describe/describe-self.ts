@@ -76,7 +76,9 @@ async function readSelf(
   const location = await locateByOptions(options.value, probes)
   if (!location.ok) return location
   if (await lacksKeepalived(options.value['no-keepalived'], probes))
-    return success(await readTable(await hasNoTrace(location.value, probes), probes, deadline))
+    return success(
+      await describeWithoutKeepalived(await hasNoTrace(location.value, probes), probes, deadline),
+    )
   const self: Outcome<DescriptionInput> = await readKeepalived(
     location.value,
     options.value,
@@ -84,8 +86,8 @@ async function readSelf(
     deadline,
   )
   if (self.ok || !(await hasNoTrace(location.value, probes))) return self
-  // check_lvs_director reports the missing keepalived. The services of the table need their checks anyway.
-  const ofTable: DescriptionInput = await readTable(true, probes, deadline)
+  const ofTable: DescriptionInput = await describeWithoutKeepalived(true, probes, deadline)
+  // check_lvs_director reports the missing keepalived. The services in the table (not `gone`) need their checks anyway.
   if (ofTable.otherServers?.some(({ gone }) => gone === undefined)) return success(ofTable)
   const hint = [
     fix('Check that this host is a director, and name its keepalived.conf in the site file'),
@@ -94,14 +96,19 @@ async function readSelf(
   return { ...self, hint }
 }
 
-async function readTable(isAbsent: boolean, probes: Probes, deadline: Deadline): Promise<DescriptionInput> {
+/** Describes a director without keepalived from its IPVS table and rules file. `as declared` stands for --no-keepalived. */
+async function describeWithoutKeepalived(
+  hasNoKeepalivedTrace: boolean,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<DescriptionInput> {
   const otherServers: OtherServer[] = (await describeOthers(noKeepalived, true, probes, deadline)) ?? []
   const host = await describeHost({ instances: [], virtualServers: otherServers }, probes, deadline)
   const vips = new Set(listVipsWithoutVrrp({ instances: [], virtualServers: otherServers }))
   return {
     file: otherServers[0]?.mark.file ?? kernelTable,
     loaded: 'yes',
-    withoutKeepalived: isAbsent ? 'no trace' : 'as declared',
+    withoutKeepalived: hasNoKeepalivedTrace ? 'no trace' : 'as declared',
     ...host,
     // Another program may move the VIPs.
     addresses: host.addresses.filter(address => !vips.has(address)),
@@ -124,6 +131,7 @@ async function readKeepalived(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Outcome<DescriptionInput>> {
+  // `other` is the file that keepalived uses instead of the one that the user has named.
   const { running, other } = location
   const file = resolve(location.path)
   const mismatch =
@@ -140,7 +148,7 @@ async function readKeepalived(
   const host = await describeHost(model, probes, deadline)
   const keepalived = await findKeepalivedOf(location, options['pid-file'], model.global, probes)
   const own = valueIfOk(keepalived)?.running
-  // With `instance`, the other keepalived runs beside this one.
+  // With the keyword `instance`, the running keepalived may be a second one beside that of this file, which is no mistake.
   if (mismatch !== undefined && own !== undefined) return mismatch
   const manager = findManager(location, model.global, own)
   const devices = own && (await readDevices(`/proc/${own.parent.pid}/net`, probes))
@@ -232,8 +240,8 @@ export function selectAddresses(
 
 /**
  * Returns the stored description if it was made of the same files and facts. Otherwise it writes and stores a new one.
- * @param now milliseconds since the epoch A director sends its description in each run, but it seldom changes.
- * It is cached, because writing it needs the schemas and the compression.
+ * A director sends its description in each run, but it seldom changes, and writing it needs the schemas and the compression.
+ * @param now milliseconds since the epoch
  */
 export async function reuseDescription(
   { files, ...host }: DescriptionInput,
@@ -272,6 +280,7 @@ function makeFingerprint(text: string): string {
   return `${first >>> 0}-${second >>> 0}`
 }
 
+/** An entry that has left the IPVS table counts as gone `recently` for so long. */
 const recentMs: number = 3_600_000
 
 /**
@@ -297,7 +306,7 @@ async function describeOthers(
     )
     return services.filter(service => strays.has(service))
   }
-  // Until its next reload, keepalived keeps an entry that has left its file.
+  // Until its next reload, keepalived keeps an entry that has left its file. So no new entry is learned as foreign until then.
   const mayBeOwn: boolean =
     !isLoaded && director.running?.children.some(({ role }) => role === 'checkers') === true
   const known = await trackIpvsEntries(entries, { now, select: selectUndeclared, learns: !mayBeOwn }, probes)

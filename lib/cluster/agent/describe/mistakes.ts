@@ -1,3 +1,4 @@
+/** Lists the mistakes in keepalived.conf for the description that a director sends to the monitoring host. */
 import { allowForUnknownFiles, configRules, lintInterfaces, stateOf } from '@lvs/checks/rules'
 import { orderBy } from '@lvs/host/data'
 import type { Action } from '@lvs/host/findings'
@@ -19,7 +20,7 @@ export function listMistakes(
   isCopy: boolean,
 ): Mistake[] {
   const present = interfaces && success(new Set(interfaces))
-  // The second action names an option of check_keepalived_config.
+  // Only the first action is kept: the second names an option of check_keepalived_config.
   const ofHost = (config.readable ? lintInterfaces(config.read.model, present) : []).map(each => ({
     ...each,
     hint: each.hint?.slice(0, 1),

@@ -1,3 +1,4 @@
+/** Writes the description that a director sends to the monitoring host: its configuration and its mistakes, without secrets. */
 import { toModel } from '@lvs/host/ipvs'
 import { type KnownFiles, type OtherServer, readFiles } from '@lvs/host/keepalived-conf'
 import { type Outcome, success } from '@lvs/host/probes'

@@ -40,7 +40,7 @@ import {
 } from './measure.ts'
 import { parseListenQueues } from './parse.ts'
 
-/** Milliseconds for which a rise of a counter counts. */
+/** Milliseconds for which a rise of a counter (OOM kills, listen queue overflows) counts. */
 const keptMs: number = 300_000
 /** How much of the end of the logs is read. It shows what is lacking at present. */
 const logEnd = { files: 5, bytes: 32_768 }
@@ -104,19 +104,23 @@ async function gatherProgram(
   const { name, unit, pid, targets, proxy } = serving
   const needs: ProxyResources | undefined = proxy?.config.ok ? proxy.config.value.resources : undefined
   // The files of a proxy show what it needs. But a real server usually runs the application too.
-  const isKnown: boolean = proxy !== undefined && checks.some(isOfDirector)
-  const disks: UsedDisk[] = isKnown && needs === undefined ? [] : await findDisks(pid, needs, context)
-  const logged = proxy ? await askProxyLog(proxy, context) : await askJournal(unit, disks, context)
-  const isSeen: boolean = checks.some(({ path }) => path?.files !== undefined)
+  const isProxyOfDirector: boolean = proxy !== undefined && checks.some(isOfDirector)
+  const disks: UsedDisk[] =
+    isProxyOfDirector && needs === undefined ? [] : await findDisks(pid, needs, context)
+  const logged = proxy ? await findLoggedShortages(proxy, context) : await askJournal(unit, disks, context)
+  const areFilesReported: boolean = checks.some(({ path }) => path?.files !== undefined)
   return {
     name,
     unit,
     reload: proxy?.unit && formatReload(proxy),
     about: aboutTargets(targets),
     logged,
-    disks: disks.filter(({ purpose }) => !isKnown || purpose !== 'unknown'),
+    disks: disks.filter(({ purpose }) => !isProxyOfDirector || purpose !== 'unknown'),
     connections: proxy && needs && (await countConnections(proxy, needs.connections, sockets, context)),
-    files: proxy && logged.includes('files') && !isSeen ? await findFileLimit(proxy, context) : undefined,
+    files:
+      proxy && logged.includes('files') && !areFilesReported
+        ? await findFileLimit(proxy, context)
+        : undefined,
   }
 }
 
@@ -134,7 +138,8 @@ async function findDisks(
   return needs === undefined ? markDataDisks(pid, disks, probes) : disks
 }
 
-async function askProxyLog(
+/** Returns the resources that the error logs of a proxy have just reported as exhausted. */
+async function findLoggedShortages(
   { reader: { parseComplaints }, config, distrust, loaded }: FoundProxy,
   { probes, deadline }: Context,
 ): Promise<ResourceError['lacks'][]> {
@@ -240,9 +245,8 @@ async function findDataDirectory(pid: number, probes: Probes): Promise<string | 
 }
 
 /**
- * The minimum of drops that is reported.
+ * A full listen queue drops new connections. So many drops, and this share of the accepted connections, are reported.
  * A client repeats a dropped packet after a second, so a few drops have little impact.
- * A full listen queue drops new connections. The kernel counts that, so a run also sees a burst that has just ended.
  */
 const minListenDrops = { drops: 20, share: 0.02 }
 /** After a longer pause between two runs, the burst may be old and is ignored. */
@@ -267,7 +271,7 @@ async function readQueueCounters(
     return value === undefined ? [] : [[name, value]]
   }
   const overflows = isReported ? [] : await read('netstat', 'ListenOverflows')
-  // The other counter always rises, so each run would have to write the file.
+  // PassiveOpens is only read after an overflow. It always rises, so each run would have to write the state file.
   return overflows[0]?.[1] ? [...overflows, ...(await read('snmp', 'PassiveOpens'))] : overflows
 }
 
@@ -292,6 +296,7 @@ async function findOverflow(
   )
   const dropped: number = sumBy(own, each => each.dropped)
   const [worst] = own.toSorted(orderBy(each => -each.dropped))
+  // The overflow only counts if our ports explain at least half of it, and no other port has a full queue.
   if (worst === undefined || dropped < rise.by / 2 || others.some(other => other.waiting > other.backlog))
     return undefined
   return { ...rise, by: Math.min(rise.by, dropped), port: worst.port, backlog: worst.backlog }

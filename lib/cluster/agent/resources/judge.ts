@@ -1,3 +1,7 @@
+/**
+ * Turns the resource shortages of a host (disk, connections, files, tasks, memory, ports, listen queues) into findings.
+ * `logged` of a program lists the resources about which it has just logged errors.
+ */
 import { raiseFileLimit, setSysctls } from '@lvs/checks/rules'
 import { orderBy } from '@lvs/host/data'
 import {
@@ -19,7 +23,10 @@ import type { Finding } from '#rules/findings.ts'
 import { describeWindow } from '#rules/traffic-sentences.ts'
 import { nearShare, type ProgramShortages, type Shortages, type UsedDisk } from './facts.ts'
 
-/** Returns the fields that the findings of all these rules share. `isReached`: the limit is reached, not only near. */
+/**
+ * Returns the fields that the findings of all these rules share. `isReached`: the limit is reached, not only near.
+ * Otherwise, and on a standby, no client is affected yet: the case `until clients meet it` makes the finding a WARNING.
+ */
 type Describe = (
   isReached: boolean,
   about: ProblemSubjects,
@@ -51,7 +58,7 @@ function describeDisk({ place, lacks, left }: UsedDisk): string {
 }
 
 /** A full disk with one of these purposes is a problem even before the program logs an error. */
-const uses: Readonly<Partial<Record<UsedDisk['purpose'], string>>> = {
+const purposeWords: Readonly<Partial<Record<UsedDisk['purpose'], string>>> = {
   temporary: 'uploads and large answers',
   logs: 'its logs',
   data: 'new data',
@@ -63,17 +70,18 @@ const minForData = { space: 1_000_000, inodes: 1 } as const
 function judgeDisks({ name, about, logged, disks }: ProgramShortages, describe: Describe): Finding[] {
   const isKnown = ({ purpose }: UsedDisk): boolean => purpose !== 'logs' && purpose !== 'unknown'
   const suspects: UsedDisk[] = disks.some(isKnown) ? disks.filter(isKnown) : disks.filter(disk => disk.isFull)
+  // If the program has logged a full disk, the fullest suspect is the cause. Disks for its data come before those for logs.
   const [culprit] = logged.includes('disk') ? suspects.toSorted(orderBy(each => each.left)) : []
   return disks.flatMap(disk => {
     const { place, lacks, left, total, isFull, purpose } = disk
-    if (disk !== culprit && !(isFull && purpose in uses))
+    if (disk !== culprit && !(isFull && purpose in purposeWords))
       return isFull && purpose === 'unknown'
         ? state('OK', describeDisk(disk), { observed: { fullDisks: [describeDisk(disk)] } })
         : []
     const text =
       disk === culprit
         ? say`${name} on ${thisHost} cannot write: ${describeDisk(disk)}`
-        : say`on ${thisHost}, ${describeDisk(disk)}. ${name} needs it for ${uses[purpose] ?? ''}`
+        : say`on ${thisHost}, ${describeDisk(disk)}. ${name} needs it for ${purposeWords[purpose] ?? ''}`
     const options: string = lacks === 'inodes' ? '-x --inodes' : '-xah'
     const isReached: boolean = disk === culprit || (purpose === 'data' && left < minForData[lacks])
     const advice: string =
@@ -152,6 +160,7 @@ function judgeKills({ name, unit, about, kills }: ProgramShortages, describe: De
   const reason: string = limit === undefined ? '' : `. Its limit is ${describeBytes(limit)}`
   const text = say`${name} on ${thisHost} has run out of memory: the kernel has killed ${by} of its processes ${describeWindow(seconds)}${reason}`
   const actions = [
+    // Twice the limit, in MiB.
     ...(limit === undefined ? [] : [raiseProperty(unit, 'MemoryMax', `${Math.ceil(limit / 2 ** 19)}M`)]),
     inspect('See which processes have used the memory', 'journalctl -k -n 30 -g oom'),
   ]
@@ -167,6 +176,7 @@ function judgePorts({ about, ports, programs }: Shortages, describe: Describe): 
     ? say`${thisHost} has no local port left for connections to ${peer}: its ${formatCount(limit)} ports are in use`
     : say`${thisHost} uses ${Math.round((100 * used) / limit)} % of its ${formatCount(limit)} local ports for connections to ${peer}. At the limit, new ones fail`
   const wider: string = `${Math.min(range[0], 10_240)} 65535`
+  // `areClosed`: most of the ports are in TIME-WAIT. A range of 50,000 ports or more can hardly be widened.
   const first: Action = areClosed
     ? setSysctls([['net.ipv4.tcp_tw_reuse', 1]], 'Reuse the ports of closed connections')
     : limit < 50_000

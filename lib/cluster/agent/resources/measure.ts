@@ -33,6 +33,7 @@ const enough = {
   inodes: { tight: 1_000, full: 1_000 },
 } as const
 
+/** Returns what a file system lacks most, or undefined. It is tight with less than 10 % left, and full with less than 2 %. */
 export function findLack({
   total,
   available,
@@ -123,6 +124,7 @@ export async function findCrowdedPorts(
   ])
   const uses = parseDestinations(valueIfOk(output) ?? '').map(({ peer, open, closed }): PortUse => {
     const isLocal: boolean = /^(?:127\.|\[::1\]|\[::ffff:127\.)/.test(peer)
+    // A port in TIME-WAIT counts as free with tcp_tw_reuse. Its value 2 only applies to the loopback.
     const waiting: number = !reuse.ok || reuse.value === 1 || (reuse.value === 2 && isLocal) ? 0 : closed
     const used: number = Math.min(limit, Math.round(((open + waiting) * limit) / length))
     return { peer, used, limit, range: [first, last], areClosed: waiting > open }

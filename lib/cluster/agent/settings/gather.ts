@@ -1,6 +1,7 @@
 /**
- * Collects the settings of this host in sections, reusing what its checks have read.
- * The monitoring host compares them between hosts and between runs.
+ * Collects the settings of this host in sections (one for each source), reusing what its checks have read.
+ * The monitoring host compares them between hosts and between runs. A setting with `isOwn` may differ between hosts, and the
+ * absence of one with `isOptional` proves nothing. `addLoaded` separates what a program has loaded from what is on the disk.
  */
 
 import { listTableSettings } from '@lvs/balancers/ipvs'
@@ -46,7 +47,7 @@ import {
 
 export async function gatherSettings(
   checked: readonly CheckRun[],
-  readings: ProbeRecorder,
+  recorder: ProbeRecorder,
   context: SettingsContext,
 ): Promise<SettingsSection[]> {
   const proxies: FoundProxy[] = await findProxies(context.probes, context.deadline)
@@ -62,10 +63,10 @@ export async function gatherSettings(
   })
   const all: SettingsSection[][] = await Promise.all([
     gatherKeepalived(checked, proxies, context),
-    gatherTable(checked, readings),
+    gatherTable(checked, recorder),
     ...ofProxies,
     gatherStopped(proxies, context),
-    gatherNetwork(readings, context),
+    gatherNetwork(recorder, context),
     ...(await findServers(checked, proxies, context)).map(server => gatherProgram(server, context)),
     gatherKernel(context),
   ])
@@ -80,7 +81,7 @@ function nameProxy(name: string, process: string, [path = '']: readonly string[]
 }
 
 /** A notify script may load these files, or start a program that does. */
-const ofBalancers: readonly string[] = [
+const balancerPaths: readonly string[] = [
   '/etc/keepalived',
   '/etc/haproxy',
   '/etc/nginx',
@@ -108,7 +109,8 @@ async function gatherKeepalived(
   if (!read.ok) return [makeSection(name, 'keepalived', read)]
   const { sources } = files.value
   const { scripts } = read.value.model
-  const dormant: string[] = ofBalancers.filter(path =>
+  // The files of a running proxy have a section of their own. The others only count for the checksum of the scripts.
+  const uncomparedPaths: string[] = balancerPaths.filter(path =>
     proxies.every(proxy => path !== `/etc/${proxy.process}`),
   )
   const isInContainer: boolean = located.ok && located.value.root !== undefined && scripts.length > 0
@@ -118,7 +120,7 @@ async function gatherKeepalived(
       ? undefined
       : await sumScripts(
           scripts,
-          dormant,
+          uncomparedPaths,
           filesOf(sources).map(({ path }) => path),
           probes,
         ),
@@ -172,7 +174,7 @@ async function findServers(
   const found = [...new Map(listeners.map(({ name, pid }) => [name, pid]))].slice(0, maxServers)
   return Promise.all(
     found.map(async ([name, worker]) => {
-      // Workers come and go.
+      // Workers come and go, so their parent counts, if it has the same name.
       const outcome = await readProcess(worker, probes)
       const parent = outcome.ok ? await readProcess(outcome.value.parent, probes) : outcome
       const pid: number = parent.ok && parent.value.name === name ? parent.value.pid : worker
@@ -245,7 +247,8 @@ async function gatherProxy(
   const sections: SettingsSection[] = [
     await addLoaded(files, edit?.isOfConfig ? { ...load, isEdited: true } : load, context),
   ]
-  const certificates: Setting[] = proxy.distrust ? [] : await describeNeeds(config.value, context)
+  // With `distrust`, a user other than root may have chosen these paths.
+  const certificates: Setting[] = proxy.distrust ? [] : await describeCertificateFiles(config.value, context)
   if (certificates.length > 0)
     sections.push(
       await addLoaded(
@@ -257,6 +260,7 @@ async function gatherProxy(
   const addresses: Setting[] = await resolveNames(config.value, context)
   if (addresses.length === 0) return sections
   const names: SettingsSection = makeSection(`named servers of ${name}`, 'name', addresses)
+  // Unless it follows DNS, the proxy keeps the addresses from its last reload.
   return [...sections, config.value.followsDns ? names : await addLoaded(names, load, context)]
 }
 
@@ -298,7 +302,10 @@ async function gatherStopped(
  * Describes the certificate files of a proxy by their modification times.
  * The agent opens none, because a file may contain the key.
  */
-async function describeNeeds({ needs }: LocatedConfig, { probes }: SettingsContext): Promise<Setting[]> {
+async function describeCertificateFiles(
+  { needs }: LocatedConfig,
+  { probes }: SettingsContext,
+): Promise<Setting[]> {
   const all = needs.slice(0, maxNeeds).map(async (path): Promise<Setting[]> => {
     const about = await probes.describeFile(path)
     if (!about.ok && about.kind !== 'missing') return []

@@ -30,6 +30,7 @@ import {
 import type { ProbeRecorder } from './probe-recorder.ts'
 import { makeSection } from './section.ts'
 
+/** Returns one section for each source. An unreadable source gets a section with its failure. */
 export async function gatherNetwork(
   { firewall }: ProbeRecorder,
   context: Context,

@@ -29,7 +29,7 @@ export class ProbeRecorder {
         return value
       },
       noteFirewall: reading => {
-        // A check may skip the rules of IPv6.
+        // A check may skip the rules of IPv6, so the reading with the most commands (`asked`) wins.
         const count = (outcome?: Outcome<FirewallSnapshot>): number =>
           outcome?.ok ? outcome.value.asked.length : -1
         if (count(reading) >= count(this.firewall)) this.firewall = reading
@@ -44,7 +44,7 @@ export class ProbeRecorder {
       command: (program, argv, deadline) =>
         this.outputs.get([program, ...argv].join(' ')) ?? probes.command(program, argv, deadline),
       share: (name, read) => this.#shared.getOrInsertComputed(name, read) as ReturnType<typeof read>,
-      // A section has its own gap, which changes no result.
+      // A section reports its own unreadable source. Only a problem of the state directory may reach the result of a check.
       noteGap: gap => gap.kind === stateDirectoryGap.kind && probes.noteGap?.(gap),
     }
   }

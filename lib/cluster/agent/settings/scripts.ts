@@ -24,13 +24,13 @@ const volatileFilePattern: RegExp =
 /**
  * Returns the checksum of the scripts and of the files that they use, or undefined if a file is unreadable.
  * A script may contain a password, so its text only adds one of 251 values. Its size and its time show the other changes.
- * Of any other file, only these two count.
- * @param dormant the files and directories that a notify script may load, although it does not name them
- * @param loaded the files whose settings the agent sends
+ * The content of any other file does not count. `changeable` lists the parts of a path that a user other than root can change.
+ * @param implicitPaths the files and directories that a notify script may load, although it does not name them
+ * @param loaded the files to skip, because the agent sends their settings
  */
 export async function sumScripts(
   scripts: readonly Script[],
-  dormant: readonly string[],
+  implicitPaths: readonly string[],
   loaded: readonly string[],
   probes: FileProbes,
 ): Promise<number | undefined> {
@@ -43,7 +43,9 @@ export async function sumScripts(
   )
   // The working directory of keepalived is unknown.
   if (programs.some(program => !program.startsWith('/'))) return undefined
-  const roots: readonly string[] = scripts.some(({ keyword }) => keyword.startsWith('notify')) ? dormant : []
+  const roots: readonly string[] = scripts.some(({ keyword }) => keyword.startsWith('notify'))
+    ? implicitPaths
+    : []
   const paths = new Set([
     ...programs,
     ...scripts.flatMap(({ words }) => listPaths(words.join(' '))),

@@ -16,6 +16,9 @@ export interface SettingsContext extends Context {
   readonly host: string
 }
 
+/**
+ * Builds a section with the packed settings in `used`. After a failure, or with too many settings, `gap` has the reason instead.
+ */
 export function makeSection(
   name: string,
   kind: SettingKind,
@@ -35,7 +38,7 @@ export interface LoadedSettingsSource extends Pick<SettingsSection, 'reload'> {
 }
 
 /**
- * Splits a section into the settings that the program has loaded and those pending on disk.
+ * Splits a section into the settings that the program has loaded (`used`) and those that wait on the disk (`pending`).
  * A program does not show what it has loaded, so the agent saves the section in the first run after each reload.
  */
 export async function addLoaded(
@@ -55,7 +58,7 @@ export async function addLoaded(
       known === undefined ? 'it has changed on the disk, and no check run has seen the loaded one' : undefined
     return { ...rest, used: known, gap, pending: used, loaded, reload: load.reload }
   }
-  // A reload since the start of this run may have loaded something else.
+  // The saved time is the start of this run, because a reload since then may have loaded something else.
   await file.save(`${context.deadline.today() - context.deadline.elapsed()} ${used}`)
   return { ...present, loaded }
 }

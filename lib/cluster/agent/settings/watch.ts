@@ -1,3 +1,6 @@
+/**
+ * Collects the settings of this host (configuration, sysctls, routes) beside its checks, and saves those that the agent sends.
+ */
 import { waitAtMost } from '@lvs/host/probes'
 import { openStored, type StateFileProbes, type StoredFile } from '@lvs/host/state'
 import type { HostSettingsHistory, SettingsSection } from '#wire/settings/schema.ts'

@@ -36,6 +36,7 @@ export interface BootFirewall {
   readonly boot: Boot
 }
 
+/** The kinds of files that could restore a rule. If one of them is unreadable, a missing rule does not count as lost. */
 export const topics = ['firewall', 'scripts', 'units'] as const
 /** Client addresses that no rule names. These networks are reserved for documentation. */
 const sampleClientAddresses = { 4: '203.0.113.251', 6: '2001:db8:ffff::fb' } as const
@@ -58,6 +59,7 @@ export async function readFilters({ usesFirewall }: Roles, boot: Boot): Promise<
   }
 }
 
+/** Parses the rules that these files and commands load. undefined if the result of the boot is not certain. */
 function load(loads: readonly BootEffect[]): Ruleset | undefined {
   if (loads.some(isUncertain)) return undefined
   const textsOf = (program: string): string[] =>
@@ -73,28 +75,32 @@ function load(loads: readonly BootEffect[]): Ruleset | undefined {
   return parts.every(part => part !== undefined) ? parts.flat() : undefined
 }
 
-/** Finds the saved rule that makes `gives` true. If there is none, a rule that works at present exists only at run time. */
+/**
+ * Finds the file or command of the boot whose rules make `hasWantedRule` true. The result is `restored`, `lost` or `not found`.
+ * It is lost if an obstacle keeps the boot from loading them, or if only the active rules have it (`run time`).
+ */
 export function findSavedRule(
   name: string,
-  gives: (ruleset: Ruleset) => boolean,
+  hasWantedRule: (ruleset: Ruleset) => boolean,
   { loads, saved, live, hasFirewalld, boot }: BootFirewall,
 ): BootSearchResult {
-  const givesAlone = (effects: readonly BootEffect[]): boolean => gives(load(effects) ?? [])
+  const hasRuleAlone = (effects: readonly BootEffect[]): boolean => hasWantedRule(load(effects) ?? [])
   if (saved === undefined) {
     const place = loads.find(isUncertain)?.place ?? loads[0]?.place
     return place === undefined ? notFound(topics) : concludeUnparsedPlace(place, topics)
   }
-  if (gives(saved)) {
-    const giver = loads.slice(0, 20).find(load => givesAlone([load])) ?? loads[0]
-    return { effect: 'restored', place: giver?.place }
+  if (hasWantedRule(saved)) {
+    const deciding = loads.slice(0, 20).find(load => hasRuleAlone([load])) ?? loads[0]
+    return { effect: 'restored', place: deciding?.place }
   }
   const blocked = Map.groupBy(
     selectBootEffects(boot, 'rules').filter(({ obstacle }) => obstacle !== undefined),
     ({ task }) => task,
   )
-  const [first] = blocked.values().find(givesAlone) ?? []
+  const [first] = blocked.values().find(hasRuleAlone) ?? []
   if (first !== undefined) return concludeFromObstacle(first.place, first.obstacle, topics)
-  const isCertain: boolean = live !== undefined && gives(live) && !hasFirewalld && isPlain(saved)
+  const isCertain: boolean =
+    live !== undefined && hasWantedRule(live) && !hasFirewalld && understandsMarksAndNat(saved)
   return isCertain ? concludeFromObstacle(undefined, { reason: 'run time', name }, topics) : notFound(topics)
 }
 
@@ -102,12 +108,13 @@ const isUnknown = ({ conditions, actions }: FirewallRule): boolean =>
   conditions.some(({ on }) => on === 'unknown') || actions.some(action => action.do === 'unknown')
 
 /** True if no rule sets a mark or redirects a packet in a way that the agent does not understand. */
-function isPlain(ruleset: Ruleset): boolean {
+function understandsMarksAndNat(ruleset: Ruleset): boolean {
   return !ruleset.some(({ rules }) =>
     rules.some(rule => isUnknown(rule) && /mark|nat|redirect|masquerade/i.test(rule.text)),
   )
 }
 
+/** Builds the first packet of a client to a local address, as it arrives on the VRRP interfaces, or else on any but lo. */
 export function makePacket(
   address: string,
   protocol: string,
@@ -150,6 +157,7 @@ export function findMarks(roles: Roles, filters: BootFirewall): BootNeedResult[]
     targets.flatMap(target => (target.kind === 'fwmark' ? target.fwmark : [])),
   )
   return uniq(marks).map(mark => {
+    // The sample packets go to the ports that the marking rules name, and to port 1 for a rule without any.
     const listMarked = (ruleset: Ruleset): Packet[] =>
       ruleset
         .flatMap(({ rules }) =>
@@ -168,10 +176,12 @@ export function findMarks(roles: Roles, filters: BootFirewall): BootNeedResult[]
     // A dropped packet is reported separately.
     const isMarked = (ruleset: Ruleset, packet: Packet): boolean =>
       followMark(ruleset, ['prerouting'], packet)?.mark === mark
-    const now: Packet[] = listMarked(filters.live ?? [])
-    const gives = (ruleset: Ruleset): boolean =>
-      now.length > 0 ? now.every(packet => isMarked(ruleset, packet)) : listMarked(ruleset).length > 0
-    const found: BootSearchResult = findSavedRule(`${mark}`, gives, filters)
+    const markedAtPresent: Packet[] = listMarked(filters.live ?? [])
+    const hasWantedRule = (ruleset: Ruleset): boolean =>
+      markedAtPresent.length > 0
+        ? markedAtPresent.every(packet => isMarked(ruleset, packet))
+        : listMarked(ruleset).length > 0
+    const found: BootSearchResult = findSavedRule(`${mark}`, hasWantedRule, filters)
     if (found.effect !== 'restored' || filters.live !== undefined)
       return { kind: 'mark', name: `${mark}`, ...found }
     // The saved rule may be for other packets than the active one.

@@ -1,4 +1,8 @@
-/** Checks whether a boot restores the VIPs, interfaces, addresses and gateways that the cluster needs from this host. */
+/**
+ * Checks whether a boot restores the VIPs, interfaces, addresses and gateways that the cluster needs from this host.
+ * An "effect" is one thing that a unit, a script or a file does at boot. `isSure`: the boot certainly gets there.
+ * `isUndone`: it removes the item. `weighEffects` turns the effects for one item into `restored`, `lost` or `not found`.
+ */
 
 import { findDirectorFacingLinks, isInNetwork, readLocalRoutes } from '@lvs/checks/facts'
 import { familyOf, vipsOf } from '@lvs/host/addresses'
@@ -22,8 +26,10 @@ import type { Roles } from '../roles.ts'
 import { type BootNeedResult, type BootSearchResult, selectBootEffects, weighEffects } from '../search.ts'
 import { type BootFirewall, findRedirect } from './filter.ts'
 
+/** The kinds of files that could restore these items. If one of them is unreadable, a missing item does not count as lost. */
 const topics = ['network', 'scripts', 'units'] as const
-const bootedKinds = /^(?:bond|bridge|dummy|ip6tnl|ipip|macvlan|vlan)$/
+/** The kinds of virtual interfaces that can count as restored. For any other kind, no effect is certain. */
+const supportedKinds = /^(?:bond|bridge|dummy|ip6tnl|ipip|macvlan|vlan)$/
 
 /**
  * Returns the VIPs that a real server, or a director without VRRP, needs as addresses of its own.
@@ -42,6 +48,7 @@ export function listOwnVips({ targets, director, interfaces }: Roles): string[] 
   )
 }
 
+/** Checks that a boot restores each VIP of this host: as an address, or else through a redirect of the firewall. */
 export async function findVips(roles: Roles, boot: Boot, filters: BootFirewall): Promise<BootNeedResult[]> {
   const vips: string[] = listOwnVips(roles)
   const routes = await readLocalRoutes(vips, boot.files.probes, boot.files.deadline)
@@ -60,7 +67,8 @@ export async function findVips(roles: Roles, boot: Boot, filters: BootFirewall):
 }
 
 /**
- * Finds the place that restores an address at boot.
+ * Finds the place that restores an address at boot. The `value` of an effect is its interface or label, such as `lo:0`.
+ * The name `*` stands for all addresses of that interface.
  * @param device the interface that has the address at present. The same address on another one does not count
  */
 function findAddress(names: readonly string[], device: string | undefined, boot: Boot): BootSearchResult {
@@ -80,7 +88,7 @@ function findAddress(names: readonly string[], device: string | undefined, boot:
 /** Returns the interfaces that keepalived or the VIPs of a real server need, with their parent interfaces. */
 export function listInterfaces(roles: Roles): Interface[] {
   const { director, interfaces, targets } = roles
-  const made = new Set(director?.model.instances.map(({ ownInterface }) => ownInterface))
+  const ofKeepalived = new Set(director?.model.instances.map(({ ownInterface }) => ownInterface))
   const names = new Set([
     ...namesOf(director?.model.interfaces ?? []),
     ...listOwnVips(roles).flatMap(vip =>
@@ -92,7 +100,7 @@ export function listInterfaces(roles: Roles): Interface[] {
     ),
   ])
   for (const name of names) names.add(findNamed(interfaces, name)?.below ?? name)
-  return interfaces.filter(link => names.has(link.name) && !made.has(link.name) && !isLoopback(link))
+  return interfaces.filter(link => names.has(link.name) && !ofKeepalived.has(link.name) && !isLoopback(link))
 }
 
 /** Returns the interfaces on which a real server receives packets from the directors. */
@@ -106,7 +114,7 @@ export function findInterfaces(roles: Roles, boot: Boot): BootNeedResult[] {
   const virtual = listInterfaces(roles).filter(link => !isPreexistingInterface(link))
   return virtual.map(({ name, kind: type = '' }) => {
     const effects = selectBootEffects(boot, 'interface', name).map(effect =>
-      bootedKinds.test(type) ? effect : { ...effect, isSure: false },
+      supportedKinds.test(type) ? effect : { ...effect, isSure: false },
     )
     return { kind: 'interface', name, type, ...weighEffects(effects, topics) }
   })
@@ -154,6 +162,7 @@ export function findAddresses(roles: Roles, boot: Boot): BootNeedResult[] {
   })
 }
 
+/** Lists the source addresses of the adverts and of the health checks. */
 function listSources(
   { instances, virtualServers }: Model,
   addressesOf: (name: string) => string[],
@@ -181,10 +190,10 @@ export async function findGateways(
     const routes = await readDefaultRoutes(family, boot.files.probes, boot.files.deadline)
     const shown: string = routes.ok ? JSON.stringify(routes.value) : ''
     for (const name of new Set(gateways.filter(gateway => shown.includes(`"${gateway}"`)))) {
-      // Only one default route counts.
       const rivals = selectBootEffects(boot, 'gateway').filter(
         effect => effect.name === '*' || familyOf(effect.name) === family,
       )
+      // Only one default route counts, so each effect for another gateway removes this one.
       const effects = rivals.map(rival =>
         rival.name === name ? rival : { ...rival, isUndone: true as const },
       )

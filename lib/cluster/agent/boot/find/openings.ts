@@ -29,10 +29,15 @@ const maxPackets = 200
 /** The chains that container engines create again by themselves. */
 const containerChainPattern = /^(?:DOCKER|KUBE|CNI|NETAVARK)/
 
+/**
+ * Returns a result for each kind of packet that the cluster needs and that the firewall affects.
+ * `saved` are the rules after a boot, and `live` the active ones. Each is undefined if the agent does not know them.
+ * The obstacle `run time` means that only the active rules let the packet pass. A doubt goes into `boot.files.unread`.
+ */
 export async function findOpenings(roles: Roles, filters: BootFirewall): Promise<BootNeedResult[]> {
   const { boot, hasFirewalld, saved, loads } = filters
-  const tracks: boolean = (await boot.files.read('/proc/sys/net/ipv4/vs/conntrack'))?.trim() === '1'
-  const all = [...new Map(listRequiredPackets(roles, tracks))].slice(0, maxPackets)
+  const usesConntrack: boolean = (await boot.files.read('/proc/sys/net/ipv4/vs/conntrack'))?.trim() === '1'
+  const all = [...new Map(listRequiredPackets(roles, usesConntrack))].slice(0, maxPackets)
   if (hasFirewalld)
     return compareFirewalld(
       all.flatMap(([, own]) => own),
@@ -45,10 +50,10 @@ export async function findOpenings(roles: Roles, filters: BootFirewall): Promise
     return []
   }
   if (saved === undefined) return noteDoubt('clients')
-  return all.flatMap(([name, journeys]): BootNeedResult[] => {
-    const found = journeys.flatMap(journey => [
-      compareNat(name, journey, filters),
-      compareFilter(name, journey, saved, filters),
+  return all.flatMap(([name, packets]): BootNeedResult[] => {
+    const found = packets.flatMap(traced => [
+      compareNat(name, traced, filters),
+      compareFilter(name, traced, saved, filters),
     ])
     const facts: BootSearchResult[] = found.filter(each => typeof each === 'object')
     const open = facts.find(({ effect }) => effect !== 'restored')
@@ -78,6 +83,7 @@ function compareNat(
   return concludeUnparsedPlace(loads[0]?.place ?? name, topics)
 }
 
+/** Checks that the rules after a boot let this packet pass. `not needed`: they drop nothing, or the active ones drop it too. */
 function compareFilter(
   name: string,
   { hooks, packet }: PacketToTrace,
@@ -93,6 +99,7 @@ function compareFilter(
   )
   if (!mayDrop) return 'not needed'
   if (passes(saved)) return { effect: 'restored', place }
+  // The source of a request is only a sample, so `general` omits it. A response (with `sourcePort`) has its true source.
   const { source: _, ...ofAnybody } = packet
   const general: Packet = packet.sourcePort === undefined ? ofAnybody : packet
   if (live !== undefined && isDropped(live, hooks, general)) return 'not needed'
@@ -104,11 +111,11 @@ function compareFilter(
 
 /**
  * Yields the packets that the cluster needs, by name, each with the netfilter hooks that it passes.
- * @param tracks net.ipv4.vs.conntrack
+ * @param usesConntrack net.ipv4.vs.conntrack
  */
 function* listRequiredPackets(
   roles: Roles,
-  tracks: boolean,
+  usesConntrack: boolean,
 ): Generator<readonly [string, readonly PacketToTrace[]]> {
   const { instances = [], virtualServers = [] } = roles.director?.model ?? {}
   for (const { vips, unicastPeers } of instances) {
@@ -141,7 +148,7 @@ function* listRequiredPackets(
       if (method !== 'NAT' || !port) continue
       const { in: _, place: __, source, ...request } = makePacket(address, protocol, port, roles)
       const answer = { ...request, address: source, source: address, port: undefined, sourcePort: port }
-      const answers = answersThroughNat(protocol === 'TCP', tracks).map(
+      const answers = answersThroughNat(protocol === 'TCP', usesConntrack).map(
         (about): PacketToTrace => ({
           hooks: ['prerouting', 'forward'],
           packet: { ...answer, ...about, skipsNat: true },
@@ -154,7 +161,7 @@ function* listRequiredPackets(
 
 /** Compares the runtime configuration of firewalld with its permanent one. firewalld shows both, but only to root. */
 async function compareFirewalld(
-  journeys: readonly PacketToTrace[],
+  packets: readonly PacketToTrace[],
   { files }: Boot,
 ): Promise<BootNeedResult[]> {
   const mayAsk: boolean = await hasNetAdmin(files.probes)
@@ -167,15 +174,15 @@ async function compareFirewalld(
             (items?.split(' ') ?? [rule]).map(item => `${/\S+/.exec(zone)?.[0]} ${item}`),
         ),
       )
-  const [now, lasting] = [await list(), await list('--permanent')]
-  if (now === undefined || lasting === undefined) {
+  const [now, permanent] = [await list(), await list('--permanent')]
+  if (now === undefined || permanent === undefined) {
     const problem = failure('denied', 'only root may ask firewalld whether its rules are permanent')
     files.unread.set('rules', { topic: 'openings', problem })
     return []
   }
-  const ports = new Set(journeys.map(({ packet: { port, protocol } }) => `${port}/${protocol}`))
+  const ports = new Set(packets.map(({ packet: { port, protocol } }) => `${port}/${protocol}`))
   const names = now
-    .filter(each => !lasting.includes(each))
+    .filter(each => !permanent.includes(each))
     .map(each => each.split(' ')[1] ?? '')
     .filter(item => ports.has(item) || !/^\d+\//.test(item))
   return uniq(names).map(name => ({

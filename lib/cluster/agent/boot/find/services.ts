@@ -1,4 +1,8 @@
-/** Checks whether a boot starts keepalived and the programs behind the service ports. */
+/**
+ * Checks whether a boot starts keepalived and the programs behind the service ports.
+ * An "effect" is one thing that a `task` (a unit, a job or a script) does at boot, and an `obstacle` keeps it from happening.
+ * Each result is `restored`, `lost`, or `not found`: the host may start the program in a way that the agent has not seen.
+ */
 
 import { type Boot, ofKeepalived } from '@lvs/host/boot'
 import { readTextFile } from '@lvs/host/files'
@@ -24,11 +28,16 @@ import {
   weighEffects,
 } from '../search.ts'
 
+/** The kinds of files that could start a program. If one of them is unreadable, a missing start does not count as lost. */
 const topics = ['units', 'scripts'] as const
 const maxPorts = 200
 /** Units that start the programs of others. That such a unit starts at boot proves nothing about a program in its control group. */
 const launcherUnitPattern = /^(?:cron|crond|atd|ssh|sshd|rc-local|getty@.*|user@.*)\.service$/
 
+/**
+ * Checks that a boot starts keepalived with its present file. Its own scripts cannot do that, so their effects do not count.
+ * `isExtra`: keepalived.service would start it with another file.
+ */
 export async function findKeepalived({ location }: OwnKeepalived, whole: Boot): Promise<BootNeedResult> {
   const boot: Boot = { ...whole, effects: whole.effects.filter(({ task }) => task !== ofKeepalived) }
   const { manager, isExtra, path } = location
@@ -61,7 +70,7 @@ async function findService(name: string, boot: Boot): Promise<BootSearchResult> 
     topics,
   )
   // A script that cannot run explains more than the failure of its unit.
-  const flawed = boot.effects.find(
+  const brokenScript = boot.effects.find(
     ({ obstacle }) => obstacle?.name === service?.path && obstacle?.line !== undefined,
   )
   if (found.effect === 'restored') return found
@@ -72,7 +81,9 @@ async function findService(name: string, boot: Boot): Promise<BootSearchResult> 
       : certain
   }
   if (service !== undefined)
-    return flawed ? concludeFromObstacle(service.path, flawed.obstacle, []) : { ...found, topics: [] }
+    return brokenScript
+      ? concludeFromObstacle(service.path, brokenScript.obstacle, [])
+      : { ...found, topics: [] }
   const isTransient: boolean = (await boot.files.list('/run/systemd/transient')).includes(name)
   return isTransient
     ? concludeFromObstacle(undefined, { reason: 'transient', name }, topics)
@@ -125,8 +136,9 @@ export async function findServices(
       known.find(({ effect }) => effect !== 'restored') ??
       known[0] ??
       (await findByPort(port, configured, boot))
-    const isWaiting: boolean = mayWait && !owners.has(name) && found.effect !== 'restored'
-    if (!isWaiting) facts.push({ kind: 'service', name, ...found })
+    // A notify script may only start this program when the director gets the VIP. Then the boot need not start it.
+    const waitsForVip: boolean = mayWait && !owners.has(name) && found.effect !== 'restored'
+    if (!waitsForVip) facts.push({ kind: 'service', name, ...found })
   }
   const [skipped] = ports.keys().drop(maxPorts)
   if (skipped === undefined) return facts
@@ -167,6 +179,10 @@ async function findOwner(groups: string, boot: Boot): Promise<BootSearchResult |
   return launcherUnitPattern.test(unit) ? undefined : findService(unit, boot)
 }
 
+/**
+ * Finds the service for a port whose owner is unknown: a socket unit, or a service whose files in /etc name the port.
+ * `configured` caches the lines of these files.
+ */
 async function findByPort(
   port: number,
   configured: Map<string, Promise<string[]>>,

@@ -1,4 +1,8 @@
-/** Checks whether a boot restores the sysctls and kernel modules that the cluster needs from this host. */
+/**
+ * Checks whether a boot restores the sysctls and kernel modules that the cluster needs from this host.
+ * An "effect" is one thing that a `task` (a unit or a script) does at boot. `isSure`: the boot certainly gets there.
+ * An `obstacle` keeps it from happening, and a `mention` is a word in a text that the agent cannot interpret.
+ */
 
 import { findDirectorFacingLinks } from '@lvs/checks/facts'
 import { addressesOf, familyOf } from '@lvs/host/addresses'
@@ -27,6 +31,7 @@ import {
 } from '../search.ts'
 import { listInterfaces, listOwnVips } from './network.ts'
 
+/** The kinds of files that could set a sysctl. If one of them is unreadable, a missing setting does not count as lost. */
 const topics = ['sysctl', 'scripts', 'units'] as const
 
 /** The value of a sysctl after a boot. Without a `place`, it is the default of the kernel. */
@@ -36,11 +41,12 @@ interface BootValue {
   readonly place?: string
 }
 
+/** Returns `restored`, `lost` or `not found` for each needed sysctl, except those that keep the default of the kernel. */
 export async function findSettings(roles: Roles, boot: Boot): Promise<BootNeedResult[]> {
   const isBuiltIn: boolean = !(await listModules(boot)).has('ip_vs')
-  const isEarly: boolean = isBuiltIn || boot.modules.keys().some(name => /^(?:ip_vs|xt_ipvs)/.test(name))
+  const existsEarly: boolean = isBuiltIn || boot.modules.keys().some(name => /^(?:ip_vs|xt_ipvs)/.test(name))
   const facts = (await listSettings(roles, boot)).flatMap(setting => {
-    const found = findSetting(setting, !setting.key.includes('/vs/') || isEarly, boot)
+    const found = findSetting(setting, !setting.key.includes('/vs/') || existsEarly, boot)
     return found === undefined
       ? []
       : { kind: 'setting' as const, name: swapSeparators(setting.key), value: setting.value, ...found }
@@ -70,11 +76,11 @@ async function listModules({ files }: Boot): Promise<Set<string>> {
 /**
  * Finds what restores a sysctl at boot.
  * Returns undefined if it has the default of the kernel, both at present and after a boot.
- * @param isEarly its module is loaded before the boot applies sysctl.d
+ * @param existsEarly its module is loaded before the boot applies sysctl.d
  */
 function findSetting(
   setting: Sysctl,
-  isEarly: boolean,
+  existsEarly: boolean,
   boot: Boot,
 ): (BootSearchResult & { readonly name?: string }) | undefined {
   const fits = ({ value }: BootValue): boolean =>
@@ -88,35 +94,40 @@ function findSetting(
     .filter(({ name }) =>
       [setting.key, setting.alias, setting.ofInterface].some(key => key && matches(name, key)),
     )
-    .map(effect => (isEarly || loading.has(effect.task) ? effect : { ...effect, isSure: false }))
+    .map(effect => (existsEarly || loading.has(effect.task) ? effect : { ...effect, isSure: false }))
   const running: BootEffect[] = writes.filter(({ obstacle }) => obstacle === undefined)
-  const files: readonly SysctlAssignment[] = isEarly ? boot.assignments : []
+  const files: readonly SysctlAssignment[] = existsEarly ? boot.assignments : []
   const possible: BootValue[] = predict(setting, files, running)
   const [good, bad] = [possible.find(fits), possible.find(value => !fits(value))]
   if (bad === undefined)
     return good?.place === undefined ? undefined : { effect: 'restored', place: good.place }
   if (good !== undefined) return concludeUnparsedPlace(bad.place ?? good.place ?? '', topics)
   const word: string = setting.key.split('/').at(-1) ?? ''
-  const [mention] = [word, swapSeparators(setting.key), ...(isEarly ? [] : ['ip_vs'])]
+  const [mention] = [word, swapSeparators(setting.key), ...(existsEarly ? [] : ['ip_vs'])]
     .flatMap(each => selectBootEffects(boot, 'mention', each))
     .filter(effect => !effect.obstacle)
-  const weaken = (found: BootSearchResult): BootSearchResult =>
+  const doubtIfMentioned = (found: BootSearchResult): BootSearchResult =>
     mention === undefined ? found : { ...found, effect: 'not found' }
+  // The boot gives a wrong value. Find the reason: a blocked script, ip_vs loaded too late, or an unread /etc/sysctl.conf.
   const prevented: BootEffect[] = writes.filter(({ obstacle }) => obstacle)
   for (const blocked of Map.groupBy(prevented, ({ task }) => task).values()) {
     const [fixed, ...others] = predict(setting, files, [...running, ...blocked])
     if (fixed && [fixed, ...others].every(fits))
-      return weaken(concludeFromObstacle(fixed.place, blocked[0]?.obstacle, topics))
+      return doubtIfMentioned(concludeFromObstacle(fixed.place, blocked[0]?.obstacle, topics))
   }
   const early = predict(setting, boot.assignments, running).find(fits)
-  if (early) return weaken(concludeFromObstacle(early.place, { reason: 'no module', name: 'ip_vs' }, topics))
+  if (early)
+    return doubtIfMentioned(concludeFromObstacle(early.place, { reason: 'no module', name: 'ip_vs' }, topics))
   const whole = predict(setting, [...boot.assignments, ...boot.ofSysctlConf], running).find(fits)
   const isLinked: boolean = boot.assignments.some(({ place }) => place.includes('/99-sysctl.conf:'))
   if (whole && !isLinked)
     return concludeFromObstacle(whole.place, { reason: 'not read', name: sysctlConf }, topics)
   if (bad.place === undefined) return mention ? weighEffects([mention], topics) : notFound(topics)
   const obstacle = { reason: 'other value', name: bad.place, detail: bad.value } as const
-  return { name: swapSeparators(bad.key), ...weaken(concludeFromObstacle(bad.place, obstacle, topics)) }
+  return {
+    name: swapSeparators(bad.key),
+    ...doubtIfMentioned(concludeFromObstacle(bad.place, obstacle, topics)),
+  }
 }
 
 /** Returns all values that a sysctl may have after a boot. Scripts run after sysctl.d, but in any order. */
@@ -126,6 +137,7 @@ function predict(
   writes: readonly BootEffect[],
 ): BootValue[] {
   const { key, alias = key, ofInterface, initial } = setting
+  // A task leaves its last certain value, or a later uncertain one. The slices only bound the number of candidates.
   const read = (keys: readonly string[], before: BootValue): BootValue[] => {
     const ofTasks = new Map<string, BootValue[]>()
     let isReplaced = false
@@ -249,6 +261,7 @@ async function listRpFilterSysctls(roles: Roles, boot: Boot): Promise<Sysctl[]> 
   return live.filter(({ value }) => value !== '1').map(sysctl => ({ ...sysctl, alike: ['0', '2'] }))
 }
 
+/** Returns forwarding, for NAT or a router, and ip_nonlocal_bind, if a socket is bound to a VIP. Only those that are on count. */
 async function listForwardingAndBindSysctls({ director, local }: Roles, boot: Boot): Promise<Sysctl[]> {
   if (director === undefined) return []
   const { instances, virtualServers } = director.model

@@ -16,11 +16,13 @@ import {
   readAddressRange,
 } from '@lvs/host/firewall'
 
-const managed: RegExp =
+/** Matches the tables and chains that programs keep changing. */
+const managedChain: RegExp =
   /\b(?:f2b|fail2ban|crowdsec|sshguard|keepalived|kube-|cali-|cilium|cni-|docker(?!-user))/i
 
 /** The most rules of a chain that are listed. A longer chain only shows that it has changed. */
 const maxRules: number = 300
+/** A chain that drops more senders than this is a ban list. */
 const fewBans: number = 10
 
 /**
@@ -30,13 +32,15 @@ const fewBans: number = 10
 export function listFilterSettings(ruleset: Ruleset, networks: readonly string[]): Setting[] {
   const near: AddressRange[] = networks.map(readAddressRange)
   return ruleset.flatMap((chain): Setting[] => {
-    if (managed.test(`${chain.table} ${chain.name}`)) return []
+    if (managedChain.test(`${chain.table} ${chain.name}`)) return []
     const name: string = nameChain(chain)
-    const isList: boolean =
+    const isBanList: boolean =
       chain.rules.filter(dropsSenders).flatMap(rule => listValues(rule.conditions, 'source')).length > fewBans
     const rules = chain.rules.flatMap((rule): Setting | [] => {
-      const kept: FirewallRule | undefined = withoutBans(rule, near, isList)
-      const isManaged: boolean = rule.actions.some(action => 'chain' in action && managed.test(action.chain))
+      const kept: FirewallRule | undefined = withoutBans(rule, near, isBanList)
+      const isManaged: boolean = rule.actions.some(
+        action => 'chain' in action && managedChain.test(action.chain),
+      )
       if (kept === undefined || isManaged || rule.text === '') return []
       return {
         name: `${name} rule`,
@@ -86,12 +90,12 @@ function dropsSenders({ conditions, actions }: FirewallRule): boolean {
 function withoutBans(
   rule: FirewallRule,
   near: readonly AddressRange[],
-  isList: boolean,
+  isBanList: boolean,
 ): FirewallRule | undefined {
   if (!dropsSenders(rule)) return rule
   const values: string[] = listValues(rule.conditions, 'source').filter(value => {
     const span: AddressRange = readAddressRange(value)
-    return (!isList && span.first !== span.last) || near.some(range => overlaps(range, span))
+    return (!isBanList && span.first !== span.last) || near.some(range => overlaps(range, span))
   })
   if (values.length === 0) return undefined
   const conditions = rule.conditions.map(condition =>

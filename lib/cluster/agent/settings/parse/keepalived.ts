@@ -1,14 +1,18 @@
-/** Converts the lines of keepalived.conf into settings that can be compared. */
+/**
+ * Converts the lines of keepalived.conf into settings, which the monitoring host compares between hosts and between runs.
+ * Of each line, only the beginning `shown` may leave this host. The `whole` value may have a secret, so it becomes a checksum.
+ */
 
 import { formatEndpoint, parseAddress } from '@lvs/host/addresses'
 import { omission, type Setting, withChecksum } from '@lvs/host/data'
 import { listFiles, type ReadConfig, type Sources } from '@lvs/host/keepalived-conf'
 import { listPublicLines, type PublicLine } from '#wire/description/public-lines.ts'
 
+/** The keywords whose values normally differ between directors. */
 const ofOneDirector: RegExp =
   /^(?:priority|state|nopreempt|preempt_delay|router_id|notification_email_from|smtp_helo_name)$/
 
-/** The arguments of a script may be secrets, but not the name of a process or a unit. */
+/** Matches a script that only tests a process or a unit. Its arguments are no secrets, so they may be shown. */
 const testsProcess: RegExp =
   /^[a-z/]*\b(?:killall|pkill|pgrep|pidof|systemctl is-active)(?: -(?:[0qx]|-quiet))* [\w.-]+$/
 
@@ -18,7 +22,7 @@ export function listKeepalivedSettings({ parsed }: ReadConfig, sources: Sources)
 
 function toSettings(line: PublicLine): Setting[] {
   const { keyword: name, shown, whole, mark, block } = line
-  // The lines of a list get its keyword. keepalived joins all blocks of global_defs.
+  // These blocks are flattened. The lines of a list, such as VIPs, get its keyword. keepalived joins all global_defs blocks.
   if (shown === '' && block !== undefined && (name === 'global_defs' || block[0]?.keyword === ''))
     return block.flatMap(publicLine => toSettings({ ...publicLine, keyword: publicLine.keyword || name }))
   const value: string = shown === whole ? joinEndpoint(name, shown) : withChecksum(shown + omission, whole)
