@@ -23,7 +23,7 @@ function listRealServerLabels(options: RealServerOptions, facts?: RealServerFact
   const methods = new Set(targets.map(target => target.method))
   return [
     ...['load1', 'load5', 'load15', 'vips', 'vips_bound'],
-    // The position of this label is that of the usual setup: with TUN the VIP is on the tunnel, and with DR it is on lo.
+    // With TUN this label comes early, because the VIP usually is on the tunnel. With DR it comes last.
     ...(methods.has('TUN') ? ['vips_not_on_lo'] : []),
     ...['services', 'services_listening'],
     ...(methods.has('NAT') ? ['gateway_is_vip'] : []),

@@ -85,6 +85,7 @@ export interface ManagedVips {
   readonly isCertain: boolean
 }
 
+/** The firewall rules for ARP. `unread` is set if the check could not read all: it says how probable further rules are. */
 export interface ArpFilter {
   readonly rules: readonly ArpRule[]
   readonly unread?: UnreadRules
@@ -202,7 +203,7 @@ export interface OwnVip {
   readonly role: 'holder' | 'standby' | 'standby with a script' | 'other namespace' | 'unknown'
 }
 
-/** A connection that waits this long to be accepted is a problem. */
+/** A connection that waits so many seconds to be accepted is a problem. */
 export const waitingSeconds = 2
 
 export interface SocketFacts {

@@ -32,6 +32,7 @@ export function isSharedCommand(line: string): boolean {
   return ['tc qdisc show', 'ip -j link show', 'ss -Hton state syn-recv', 'ip tcp_metrics show'].includes(line)
 }
 
+/** Gathers the facts of check_lvs_realserver: on a director (--local-service), from outside (-H), or on the real server. */
 export async function gatherRealServer(
   options: RealServerOptions,
   probes: Probes,
@@ -94,33 +95,40 @@ async function gatherLocal(
     return local?.ok === true && localRouteOf(vip, local.value) !== undefined
   }
   const host = { interfaces, facing, routes, arp, firewall }
-  const first = await readSockets(forFirstReading(probes), deadline)
-  const open = valueIfOk(first)?.sockets
-  const seen = await updateSeenBefore(listWorking(named, host, open), host, probes)
+  const allSockets = await readSockets(forFirstReading(probes), deadline)
+  const openSockets = valueIfOk(allSockets)?.sockets
+  const seen = await updateSeenBefore(listWorking(named, host, openSockets), host, probes)
   const { targets, doubt } = await gatherRedirects(
     {
       ...host,
       targets: named,
       absent: listAbsent(routes),
       routed,
-      sockets: open,
+      sockets: openSockets,
       assumed: options['assume-rule'],
       seen,
     },
     probes,
     deadline,
   )
-  const asked = gatherSockets(targets, isLocal, probes, deadline, first)
-  const request = { targets, likely, gateways, interfaces: all, facing, isLocal, sockets: asked }
+  const pendingSockets = gatherSockets(targets, isLocal, probes, deadline, allSockets)
+  const request = { targets, likely, gateways, interfaces: all, facing, isLocal, sockets: pendingSockets }
+  // Without the ARP settings of a real server, this may be a standby director that only its own keepalived.conf lists.
   const mayBeUnlisted: boolean = options.config !== undefined && !isArpQuiet(host)
   const [sockets, path, losses, tunnels, gateway, director, filter] = await Promise.all([
-    asked,
+    pendingSockets,
     gatherPath(request, probes, deadline),
     readConntrack(probes).then(table => findLosses(listBonded(all), table?.max, probes, deadline)),
     gatherTunnels(targets, all, probes, deadline),
     gatherGateways(expected.value, all, probes, deadline),
     gatherOwnTable({ vips, ofDirector, interfaces: all, mayBeUnlisted }, probes, deadline),
-    selectFirewall(firewall, targets, { facing, interfaces, directors, sockets: open }, probes, deadline),
+    selectFirewall(
+      firewall,
+      targets,
+      { facing, interfaces, directors, sockets: openSockets },
+      probes,
+      deadline,
+    ),
   ])
   const states = listVips(targets, host)
   const arpFilter = await gatherArpFilter(states, { ...host, director }, seen, probes, deadline)
@@ -141,7 +149,7 @@ async function gatherLocal(
     facing,
     routes,
     sockets,
-    closed: await findClosedEndpoints(targets, { ...host, sockets }, first, probes, deadline),
+    closed: await findClosedEndpoints(targets, { ...host, sockets }, allSockets, probes, deadline),
     losses,
     path,
     load,
@@ -158,7 +166,10 @@ async function gatherLocal(
 
 type HostFacts = Pick<LocalServerFacts, 'interfaces' | 'routes' | 'firewall'>
 
-/** Lists the VIPs that this host needs, but lacks. Without the local routes, only the rules can show that one is redirected. */
+/**
+ * Lists the VIPs that this host needs, but lacks. If the local routes are unknown, a VIP only counts if the firewall rules were
+ * read, because they can show that it is redirected.
+ */
 export function listAbsentVips(targets: readonly ForwardedService[], host: HostFacts): string[] {
   const hasRules: boolean = firewallIfRead(host.firewall) !== undefined
   return listVips(targets, host)

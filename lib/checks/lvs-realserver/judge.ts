@@ -61,7 +61,7 @@ export function judgeRealServer(
 ): Finding | Promise<Finding> {
   if (local === undefined) return judgeRemote(remote, options)
   if (!isOfDirector(local)) return judgeLocal(local, options)
-  // No other call loads the balancers.
+  // Only --local-service needs the code for HAProxy and nginx, so it is loaded here.
   return import('./on-director/judge.ts').then(({ judgeOnDirector }) => judgeOnDirector(local, options))
 }
 
@@ -78,17 +78,17 @@ function judgeLocal(facts: LocalServerFacts, options: RealServerOptions): Findin
   const possible = vips.filter(
     ({ address }) => !(familyOf(address) === 6 && isWithoutLo) && path?.ipv6?.vips.includes(address) !== true,
   )
-  const awaited = vips.filter(vip => isNeededOnlyAsMaster(vip, facts))
-  const isNeeded = (vip: ExpectedServerVip): boolean => !awaited.includes(vip)
+  const neededOnlyAsMaster = vips.filter(vip => isNeededOnlyAsMaster(vip, facts))
+  const isNeeded = (vip: ExpectedServerVip): boolean => !neededOnlyAsMaster.includes(vip)
   const inUse = vips.filter(vip => isInUse(vip) || !isNeeded(vip)).map(({ address }) => address)
-  // Where the VIP is missing, that is the problem.
+  // A closed port is only reported for a VIP that is here. Otherwise the missing VIP is the problem.
   const reachable = ports.filter(
     ({ target }) =>
       target.method === 'NAT' || target.redirect !== undefined || inUse.includes(target.vip ?? ''),
   )
   const closed = sockets === undefined ? [] : judgeClosedPorts(reachable, sockets, facts)
-  const route = judgePath(path, targets)
-  const serving = [...route.serving, ...judgeBacklog(path?.rises)]
+  const pathFindings = judgePath(path, targets)
+  const serving = [...pathFindings.serving, ...judgeBacklog(path?.rises)]
   const isOwnGateway = targets.every(target => isBalancedHere(target, facts))
   const gateway = isOwnGateway ? noGateway : judgeGateways(targets, gateways, facts)
   const tunnels = judgeTunnels(targets, facts)
@@ -96,14 +96,14 @@ function judgeLocal(facts: LocalServerFacts, options: RealServerOptions): Findin
   const problems = [
     ...judgeInterfaces(targets, vips, facts),
     ...judgeMissingVips(possible.filter(isNeeded), ports, facts).map(each => addTunnelFix(each, tunnels)),
-    ...route.arriving,
-    ...closed.map(finding => clearImpactOnStandby(finding, awaited)),
+    ...pathFindings.arriving,
+    ...closed.map(finding => clearImpactOnStandby(finding, neededOnlyAsMaster)),
     ...judgeHealthPorts(reachable, facts),
     ...serving,
     // Without file descriptors the service cannot accept connections: that is one problem.
     ...(sockets === undefined || serving.length > 0 ? [] : judgeQueues(targets, sockets, path?.rises)),
-    ...route.leaving,
-    ...judgeLosses(facts.losses, route.arriving),
+    ...pathFindings.leaving,
+    ...judgeLosses(facts.losses, pathFindings.arriving),
     ...judgeUnreadableAddresses(facts),
     ...judgeUnreadableSockets(facts),
     ...judgeArp(vips, facts, options),

@@ -1,3 +1,5 @@
+/** Joins the rule tables of check_lvs_realserver. A rule is a problem that the check can report, with a stable id. */
+
 import type { Rules } from '@lvs/host/findings'
 import { helperRules } from '#runtime/privileged-helper/rules.ts'
 import { takeoverRules } from '#shared/takeover/rules.ts'

@@ -15,7 +15,10 @@ import { reportUnreadableSetting } from '../settings/rules.ts'
 import { aboutVips, type ExpectedServerVip, isInUse } from '../vips/vip-state.ts'
 import { report } from './rules.ts'
 
-/** True if this host is a director of the service. As MASTER it has the VIP, and its responses need no other director. */
+/**
+ * True if this host is a director of the service: its IPVS table (`director`) has the VIP, or any firewall mark.
+ * As MASTER it has the VIP, and its responses need no other director.
+ */
 export function isBalancedHere(
   { vip }: Pick<ForwardedService, 'vip'>,
   { director }: LocalServerFacts,
@@ -24,8 +27,9 @@ export function isBalancedHere(
 }
 
 /**
- * True if the VIP may be missing until this host becomes MASTER.
- * No other director sends its clients here, so keepalived adds it in time.
+ * True if the VIP may be missing until this host becomes MASTER, because no other director sends clients here.
+ * Either keepalived.conf shows that (`unshared`), or each director seems to list only itself (`unlisted`) and this host is not
+ * dropping packets for a missing address.
  */
 export function isNeededOnlyAsMaster(vip: ExpectedServerVip, facts: LocalServerFacts): boolean {
   const isUnshared = facts.expected.ok && facts.expected.value.unshared?.includes(vip.address) === true
@@ -68,6 +72,7 @@ export function judgeDirectorLoop(
   }
   // A redirected request has another address when it reaches IPVS.
   if ((backupOnly !== 0 && !lacksBackupDaemon) || Object.keys(redirects).length > 0) return []
+  // `shared`: the VIPs for which this host may choose another real server than the active director has.
   const balanced = vips.filter(
     vip => director.shared.includes(vip.address) && isInUse(vip) && !isVipOwner(vip.holdings),
   )
@@ -82,6 +87,7 @@ export function judgeDirectorLoop(
 }
 
 function adviseOnLoop({ vips, loop, isActive, backupOnly, lacksBackupDaemon }: OwnTableFacts): Action {
+  // A looping VIP that is not in the table is balanced by a firewall mark.
   if (loop?.vips.some(vip => !vips.includes(vip))) {
     const text = `Do not mark the packets that come from ${loop.director}`
     if (loop.mac === undefined) return fix(text)

@@ -1,6 +1,8 @@
 import type { Rules } from '@lvs/host/findings'
 import { makeReporter } from '#core/finding.ts'
 
+// Fields of a rule. `breaks`: the components that fail because of it.
+
 export const alsoDirectorRules = {
   'director-loop': {
     state: 'WARNING',

@@ -44,7 +44,7 @@ function findExposure(
 ): ArpExposure | undefined {
   const { director, arp } = facts
   const here = holdings.find(holding => holding.interface.name === name)?.address
-  // An active director that is a real server too has the VIP there.
+  // This host is also the active director of the VIP, so it must answer for it on this interface.
   if (here !== undefined && (director?.vips.includes(vip) === true || director?.marks === true))
     return undefined
   const addresses = interfacesOf(facts).find(link => link.name === name)?.addresses ?? []

@@ -7,8 +7,8 @@ import { explainUnread, type FirewallFacts, firewallIfRead } from '#shared/firew
 import type { ArpFilter } from '../facts.ts'
 
 /**
- * Reads the firewall rules for ARP, which can replace the settings.
- * If this user may not read them, the kernel modules show whether there can be any.
+ * Reads the firewall rules for ARP (arptables, nft), which can replace arp_ignore and arp_announce.
+ * If this user may not read them, the kernel modules show whether such rules are `likely` or only `possible`.
  */
 export async function gatherArpRules(
   firewall: FirewallFacts,
@@ -34,7 +34,8 @@ export async function gatherArpRules(
   const problem = answers.find(answer => !answer.ok)
   if (problem === undefined) return { rules }
   noteGap('the rules for ARP', problem, probes)
-  // The module of the table stays in use after its last rule is gone, but that of the target does not.
+  // `modules` has the use count of each module. arptable_filter stays in use after its last rule is gone, but arpt_mangle does
+  // not.
   const isLikely = (modules?.get('arpt_mangle') ?? Number(modules?.has('arptable_filter') === true)) > 0
   return { rules, unread: isLikely ? 'likely' : 'possible' }
 }

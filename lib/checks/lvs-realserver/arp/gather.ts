@@ -7,7 +7,10 @@ import { nameEntries } from '../vips/seen-before.ts'
 import type { ExpectedServerVip } from '../vips/vip-state.ts'
 import { type ArpFacts, isHarmless, listExposures } from './exposure.ts'
 
-/** Reads the firewall rules for ARP, but only if the settings do not keep ARP quiet. */
+/**
+ * Reads the firewall rules for ARP, but only if arp_ignore and arp_announce would reveal an IPv4 VIP.
+ * @param seen what earlier runs have found working on this host, as `nameEntries` writes it
+ */
 export async function gatherArpFilter(
   vips: readonly ExpectedServerVip[],
   facts: ArpFacts & Pick<LocalServerFacts, 'firewall'>,
@@ -20,7 +23,7 @@ export async function gatherArpFilter(
   const exposed = vips.filter(isExposed)
   if (exposed.length === 0) return undefined
   const filter = await (await import('./gather-rules.ts')).gatherArpRules(facts.firewall, probes, deadline)
-  // A host that has had the settings does not rely on rules.
+  // A host that once had the right sysctls does not rely on rules, so unread rules are no longer `likely`.
   const hadSettings: boolean = exposed.some(({ address }) => seen.has(nameEntries({ vip: address }).arp))
   return hadSettings && filter.unread !== undefined ? { ...filter, unread: 'possible' } : filter
 }

@@ -40,12 +40,14 @@ export function judgeArp(
   options: Pick<RealServerOptions, 'assume-rule'>,
 ): Finding[] {
   const settings = valueIfOk(facts.arp) ?? []
+  // `unread`: the check could not read the ARP rules. Then --assume-rule arp declares that they keep IPv4 quiet.
   const isAssumed: boolean =
     facts.arpFilter?.unread !== undefined && options['assume-rule'].some(({ kind }) => kind === 'arp')
   const found = vips
     .filter(({ address }) => familyOf(address) === 6 || !isAssumed)
     .flatMap(vip => listUnfilteredExposures(vip, facts).map(exposure => ({ vip, exposure })))
     .filter(({ vip, exposure }) => !isHarmless(vip, exposure))
+  // arp_ignore 8 answers no ARP request at all.
   const silent = settings.filter(
     setting => effectiveSetting(setting.ignore) === 8 && needsArp(setting.interface, vips, facts),
   )
@@ -66,6 +68,7 @@ function needsArp(name: string, vips: readonly ExpectedServerVip[], facts: Local
   return link === undefined || (!isLoopback(link) && listGlobalAddresses(link).some(isOwn))
 }
 
+/** Reports VIPs that one interface reveals. The fix moves them to lo if they are on that interface, or else sets the sysctls. */
 function reportAnswers(
   found: readonly ExpectedServerVip[],
   exposure: ArpExposure,
@@ -84,7 +87,8 @@ function reportAnswers(
   const isMisplaced = prefix !== undefined && answers
   const about = aboutVips(found)
   const values = { interface: name, answers, announces }
-  // Red Hat's manual puts the VIP there, and leaves the settings alone.
+  // Unread rules make the result UNKNOWN if the kernel modules suggest them, or if the setup looks like that of Red Hat's manual:
+  // it puts the VIP on this interface, leaves the sysctls alone, and uses arptables. Not so if keepalived manages a VIP here.
   const isUnknown =
     isUnread &&
     facts.managed === undefined &&
@@ -155,7 +159,7 @@ function isSetForLoopback(settings: readonly ArpSettings[], facts: LocalServerFa
   )
 }
 
-/** Returns the sysctl changes that make `value` the effective one: the larger of `all` and `own` counts. */
+/** Returns the sysctl changes that make `value` effective; the larger of `all` and `own` counts. `good` values may stay. */
 function change(
   name: string,
   setting: string,

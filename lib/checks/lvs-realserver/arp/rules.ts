@@ -2,7 +2,10 @@ import type { Rules } from '@lvs/host/findings'
 import { makeReporter } from '#core/finding.ts'
 import { majorRisk } from '#core/rule-defaults.ts'
 
-/** The name of a case that a judge selects. */
+// Fields of a rule. `breaks`: the components that fail because of it. `explains`: the rules that it causes. `blames`: the kinds
+// of host settings behind it.
+
+/** A key of `cases` in a rule. A judge passes it to `report`, and the finding gets the state of that case. */
 export const ifArpRulesUnknown = 'if the check cannot read firewall rules that may suppress the answers'
 
 export const arpRules = {

@@ -45,13 +45,13 @@ export async function listExpected(
   if (!model.ok) return model
   const addresses = ownAddressesOf(interfaces.value)
   const own = selectOwn(addresses, model.value)
-  const plain = targetsOfModel(model.value, own, named)
+  const withoutMarkVips = targetsOfModel(model.value, own, named)
   const marked =
-    plain.marks.length === 0 || vips.length > 0
+    withoutMarkVips.marks.length === 0 || vips.length > 0
       ? undefined
-      : findMarkVips(model.value, interfaces.value, plain)
+      : findMarkVips(model.value, interfaces.value, withoutMarkVips)
   const expected =
-    marked === undefined ? plain : targetsOfModel(model.value, own, { ...named, vips: marked.vips })
+    marked === undefined ? withoutMarkVips : targetsOfModel(model.value, own, { ...named, vips: marked.vips })
   if (marked !== undefined && marked.others.length > 0) {
     const text = `${config} does not show whether a firewall mark also stands for ${joinWords(marked.others)}`
     const hint = [fix('Name the VIPs and ports: --vip VIP -p PORT')]
@@ -95,12 +95,13 @@ export function findMarkVips(
   )
   const named = new Set(services.flatMap(service => (service.kind === 'address' ? service.address : [])))
   const all = uniq(vipsOf(model.instances)).filter(vip => families.includes(familyOf(vip)))
-  const free = all.filter(vip => !named.has(vip))
+  const withoutService = all.filter(vip => !named.has(vip))
   const own = new Set(ownAddressesOf(interfaces))
-  const candidates = free.length > 0 ? free : all
+  const candidates = withoutService.length > 0 ? withoutService : all
   const held = candidates.filter(vip => own.has(vip))
-  if (held.length > 0) return { vips: held, others: free.filter(vip => !own.has(vip)) }
-  // A router may send this address to the VIP of the directors.
+  if (held.length > 0) return { vips: held, others: withoutService.filter(vip => !own.has(vip)) }
+  // This host has no candidate, so a single one must be missing. But if it has an unexplained address on lo or a similar
+  // interface, that may be the VIP of the mark: a router may send it to the directors.
   const hasOtherVip = interfaces
     .flatMap(link => (isLoopback(link) || link.flags.includes('NOARP') ? link.addresses : []))
     .some(

@@ -35,7 +35,7 @@ export interface ServicesFromOptions {
   readonly family?: 4 | 6
 }
 
-/** Combines each VIP with each port. Behind NAT, a port is enough. */
+/** Combines each VIP with each port and tunnel. A missing VIP or port stays undefined: behind NAT, a port is enough. */
 export function targetsOfOptions({
   vips,
   ports,
@@ -108,7 +108,7 @@ export function targetsOfModel(
       }
     }
   }
-  // VIPs that do not belong to a firewall mark are services of their own.
+  // If no firewall mark uses the VIPs of --vip, they are services of their own.
   if (named.vips.length > 0 && !hasNamedMark) for (const service of targetsOfOptions(named)) add(service)
   // A VIP of this host itself cannot be its gateway.
   const here = new Set([...targets.values()].flatMap(({ method, vip }) => (method === 'NAT' ? [] : vip)))
@@ -230,8 +230,9 @@ interface OwnEntry {
 }
 
 /**
- * Returns the VIPs for which a director only serves its own clients: as its only real server, as its sorry server, or on its
- * loopback. `own` has the addresses of this host.
+ * Returns the VIPs that no other director forwards to this host (`unshared`): it is their only real server, their sorry server,
+ * or listed by a loopback address. `ofDirector` are those where it has a loopback address or notify_down, as a director has.
+ * `own` has the addresses of this host.
  */
 export function listUnsharedVips(
   uses: readonly OwnEntry[],

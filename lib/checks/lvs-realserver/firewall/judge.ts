@@ -78,6 +78,7 @@ function namePlace(journeys: readonly ServerJourney[]): string {
   return addresses === '' ? ports : `${ports} of ${addresses}`
 }
 
+/** Makes the finding for the packets that one rule stops. A redirect is only reported if its target has failed a test. */
 function describeBlockade(
   { stop, journeys }: BlockedPackets<ServerJourney>,
   facts: FilterFacts,
@@ -110,6 +111,7 @@ function describeBlockade(
   const hasOwnChecks = clients.some(
     ({ target }) => target.rip !== undefined && target.rip !== servedAddress(target),
   )
+  // Health checks pass if this rule stops none of them. That is only known if they go to another address than the clients.
   const checksPass =
     clients.length === 0 ? false : hasOwnChecks ? journeys.length === clients.length : undefined
   const effect =

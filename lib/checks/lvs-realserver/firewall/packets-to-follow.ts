@@ -35,6 +35,7 @@ export function listJourneys(
     const links = facing[vip]?.length === 0 ? undefined : facing[vip]
     const [protocol, family] = [service.protocol.toLowerCase(), parseAddress(address ?? vip)?.family ?? 4]
     const isTcp = protocol === 'tcp'
+    // The addresses and networks that are no clients. Rules about them do not matter.
     const outside = method === 'NAT' ? listNetworks(all, address ?? '') : listCheckers(target, clients)
     const known = clients[address ?? '']?.filter(
       client => !outside.some(each => contains(readAddressRange(each), readAddressRange(client))),
@@ -55,6 +56,7 @@ export function listJourneys(
       ...(redirect && ({ ...final, isRedirected: true, mark: undefined } as const)),
     }
     const hooks = redirect === undefined ? into.hooks : (['input'] as const)
+    // The kernel records clients by address, not by port. So they may have used another service.
     const mayHaveOthers: boolean = method === 'NAT' || !isTcp || (byVip.get(target.vip)?.length ?? 0) > 1
     const recent = { clients: known, isSample: (clients[address ?? '']?.length ?? 0) > fewClients }
     const journeys: ServerJourney[] = [
@@ -85,7 +87,7 @@ export function listJourneys(
     }
     if (rip !== undefined) {
       const check = { ...incoming, address: rip, port: final.port, in: links, ...opening }
-      // With NAT, they meet the same rules as clients.
+      // With NAT, health checks go to the same address as clients, so they need no packet of their own.
       if (rip !== address) journeys.push({ ...into, kind: 'health check', packet: check })
       for (const source of directors.filter(director => familyOf(director) === familyOf(rip)))
         journeys.push({ ...into, kind: 'health check', packet: { ...check, source } })

@@ -3,6 +3,8 @@ import { makeReporter } from '#core/finding.ts'
 import { ifClientsConnect } from '#core/rule-defaults.ts'
 import { firewallRefutation, firewallRules } from '#shared/firewall/rules.ts'
 
+// Fields of a rule. `breaks`: the components that fail because of it. `refutedBy`: the client connections that contradict it.
+
 /** A client connection shows nothing about health checks, and a director may know the MAC of this host already. */
 const refutedBy: Refutation = {
   ...firewallRefutation,

@@ -11,6 +11,10 @@ import type { RemoteServerFacts } from '../facts.ts'
 import type { RealServerOptions } from '../options.ts'
 import { httpOptionsOf, pingOptionsOf, tcpOptionsOf } from './options.ts'
 
+/**
+ * Judges a real server from the monitoring host (-H): ping, TCP ports and a page.
+ * `facts.own` is set if the address looks like a VIP of this host, so that the check may have probed itself.
+ */
 export function judgeRemote(facts: RemoteServerFacts, options: RealServerOptions): Finding {
   const { answer } = facts.ping ?? {}
   const answersPing = answer?.ok ? answer.value.received > 0 : undefined

@@ -3,6 +3,9 @@ import { unknownRuleDefaults } from '#core/rule-defaults.ts'
 import { askedItselfAsHost, hostRules } from '#shared/ping/rules.ts'
 import { serverRules } from '#shared/requests/rules.ts'
 
+// Fields of a rule. `shows`: the component whose failure it reports. `breaks`: the components that fail because of it.
+// `explains`: the rules that it causes.
+
 const shared = { ...hostRules, ...serverRules } as const
 
 /**
@@ -10,6 +13,7 @@ const shared = { ...hostRules, ...serverRules } as const
  * It has no impact yet: a real server that fails its health checks gets no clients.
  */
 const ofHost = { basis: 'risk', clients: 'nothing yet', shows: 'reach', breaks: ['host'] } as const
+// The same for other failures: slow or duplicate packets, no reply at all, a port that fails, and a wrong response.
 const ofPackets = { basis: 'risk', shows: 'reach', breaks: [] } as const
 const ofSilence = {
   ...ofHost,

@@ -29,7 +29,10 @@ export function listUsableGateways(
   )
 }
 
-/** Returns the next hop of the preferred default route. Of several, it is one that misses the gateways: it gets a part of the answers. */
+/**
+ * Returns the next hop of the preferred default route, which is the first of `routes`.
+ * Of a multipath route, it prefers a hop that is none of the `gateways`: a part of the responses takes that wrong path.
+ */
 export function selectNextHop(
   routes: readonly DefaultRoute[],
   gateways: readonly string[],

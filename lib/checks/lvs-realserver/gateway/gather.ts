@@ -60,6 +60,10 @@ interface NatFamily extends RealServerExpectations {
   readonly router: string | undefined
 }
 
+/**
+ * Looks for a return path other than the default route: another route to the directors, or SNAT on them.
+ * It also notes if the default route leads to the active director by an address that is not a gateway VIP.
+ */
 async function findReturnPath(request: NatFamily, probes: Probes, deadline: Deadline): Promise<ReturnPath> {
   const { targets, gateways, family, interfaces, router, directors = [] } = request
   const route = gateways.length === 0 ? undefined : await findOtherRoute(request, probes, deadline)
@@ -73,7 +77,8 @@ async function findReturnPath(request: NatFamily, probes: Probes, deadline: Dead
     connectToVip(request, probes, deadline),
     router !== undefined && isOnSameHost(router, gateways, probes, deadline),
   ])
-  // The kernel also records the test connection to the VIP. And with IPv6, health checks may come from the gateway.
+  // A client with the address of a gateway shows SNAT, unless that is a VIP: the kernel also records the test connection to it.
+  // With IPv6 it shows nothing, because health checks may come from the gateway.
   const isGateway = (client: string): boolean =>
     gateways.includes(client) && targets.every(({ vip }) => vip !== client)
   const usesSnat = isConnected ?? ((family === 4 && clients.some(isGateway)) || undefined)

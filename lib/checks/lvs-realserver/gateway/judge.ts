@@ -71,10 +71,14 @@ export function judgeGateways(
   }
 }
 
+/**
+ * Judges the return path of one address family. `route` is the next hop of the default route.
+ * `returnPath` is what the check has found instead: another route to the directors, SNAT, or a next hop on the active director.
+ */
 function judgeFamily(
   subject: NatServices,
   route: DefaultRoute | undefined,
-  back: ReturnPath = {},
+  returnPath: ReturnPath = {},
 ): Partial<GatewayVerdict> {
   const { family, served, expected, ways: paths } = subject
   const accept = (words: string, doubted: readonly ClientPath[]): Partial<GatewayVerdict> => ({
@@ -83,16 +87,17 @@ function judgeFamily(
     findings: judgeDetours(doubted, expected),
   })
   if (expected.includes(route?.gateway ?? '')) return accept(`default route to ${route?.gateway}`, paths)
-  // Without a client that waits, the other paths may be those of administrators, or of this host itself.
+  // `waitsFor` is the port of a half-open connection. Other paths may be those of administrators, or of this host itself.
   const waiting = paths.filter(
     ({ waitsFor, isNear }) =>
       !isNear && waitsFor !== undefined && served.some(({ service }) => service?.port === waitsFor),
   )
+  // A path that is not `isKnown` stands for the clients near a VIP. It counts if a `special` route diverts them.
   const certain = paths.filter(
     path => waiting.includes(path) || (!path.isKnown && path.special !== undefined),
   )
-  if (back.route !== undefined) {
-    const { destination, gateway, table } = back.route
+  if (returnPath.route !== undefined) {
+    const { destination, gateway, table } = returnPath.route
     const place = table === 'main' ? '' : ` in table ${table}`
     return accept(`${destination} route to ${gateway}${place}`, certain)
   }
@@ -105,15 +110,16 @@ function judgeFamily(
       ],
     }
   }
-  if (waiting.length > 0 && back.director === undefined)
+  if (waiting.length > 0 && returnPath.director === undefined)
     return { findings: [reportRoute(subject, route, true)] }
-  if (back.usesSnat === true) return { words: ['the directors use SNAT'] }
-  if (back.director === 'own address') return { findings: [reportOwnAddress(subject, route)] }
-  if (back.director === 'other address')
+  if (returnPath.usesSnat === true) return { words: ['the directors use SNAT'] }
+  if (returnPath.director === 'own address') return { findings: [reportOwnAddress(subject, route)] }
+  if (returnPath.director === 'other address')
     return { words: [`default route to ${route?.gateway} on the active director`] }
   // A VIP of clients may be in this network by chance. One without a service is there to be the gateway.
-  const isIntended: boolean = expected.length === 0 ? back.hasLostClients === true : hasOwnGateway(subject)
-  if (back.usesSnat === undefined && !isIntended)
+  const isIntended: boolean =
+    expected.length === 0 ? returnPath.hasLostClients === true : hasDedicatedGateway(subject)
+  if (returnPath.usesSnat === undefined && !isIntended)
     return {
       words: [`IPv${family} return path not checked`],
       details: [
@@ -123,11 +129,12 @@ function judgeFamily(
   const finding: Finding = reportRoute(subject, route, false)
   // The directors have a VIP only to be its gateway, and the connection has shown no SNAT.
   return {
-    findings: [isIntended && back.usesSnat === false ? { ...finding, clients: 'some fail' } : finding],
+    findings: [isIntended && returnPath.usesSnat === false ? { ...finding, clients: 'some fail' } : finding],
   }
 }
 
-function hasOwnGateway({ expected, served }: NatServices): boolean {
+/** True if one of the gateways is no VIP of a service, so that it only exists to be the gateway. */
+function hasDedicatedGateway({ expected, served }: NatServices): boolean {
   return expected.some(each => !served.some(({ vip }) => vip === each))
 }
 
@@ -220,7 +227,7 @@ function reportRoute(subject: NatServices, route: DefaultRoute | undefined, isSe
   return report('gateway', text, {
     about: aboutTargets(served),
     clients: isSeen ? 'some fail' : 'unknown',
-    values: { family, gateway, interface: device, mayUseSnat: !hasOwnGateway(subject) || undefined },
-    actions: hasOwnGateway(subject) ? [change] : [checkSnat, orElse(change)],
+    values: { family, gateway, interface: device, mayUseSnat: !hasDedicatedGateway(subject) || undefined },
+    actions: hasDedicatedGateway(subject) ? [change] : [checkSnat, orElse(change)],
   })
 }

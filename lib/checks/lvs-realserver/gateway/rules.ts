@@ -1,6 +1,8 @@
 import { declareValues, type Rules } from '@lvs/host/findings'
 import { makeReporter } from '#core/finding.ts'
 
+// Fields of a rule. `breaks`: the components that fail because of it. `blames`: the kinds of host settings behind it.
+
 export const gatewayRules = {
   gateway: {
     state: 'WARNING',

@@ -13,6 +13,7 @@ import { belongsHere, type ExpectedServerVip, isInUse } from '../vips/vip-state.
 import { findDeadLinks, listGlobalAddresses } from './director-links.ts'
 import { report } from './rules.ts'
 
+/** Reports what cuts a real server off: a dead link to the directors, lo down, a duplicate own address, or ARP switched off. */
 export function judgeInterfaces(
   targets: readonly ForwardedService[],
   vips: readonly ExpectedServerVip[],

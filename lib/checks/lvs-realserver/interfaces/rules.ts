@@ -2,6 +2,8 @@ import type { Rules } from '@lvs/host/findings'
 import { makeReporter } from '#core/finding.ts'
 import { inferredOutage, majorRisk, unknownRuleDefaults } from '#core/rule-defaults.ts'
 
+// Fields of a rule. `breaks`: the components that fail because of it. `blames`: the kinds of host settings behind it.
+
 export const interfaceRules = {
   'link-down': {
     ...inferredOutage,

@@ -37,7 +37,7 @@ export function judgeLoad({ load }: LocalServerFacts, metrics: readonly Metric[]
     const minutes = periods[at]
     const text = `the load per core is ${formatNumber(metric.value ?? 0)} over ${minutes} min (${count(load.value.cores, 'core')})`
     const values = { loadPerCore: metric.value, minutes, cores: load.value.cores }
-    // The summary has the performance data.
+    // The finding drops its metric, because the summary of the check already has all three as perfdata.
     return { ...report('load', text, { metric, values, actions }), metrics: [] }
   })
   return worstFirst(found)

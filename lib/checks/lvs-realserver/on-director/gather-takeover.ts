@@ -6,7 +6,10 @@ import { type TakeoverPart, trackTakeover } from '#shared/takeover/gather.ts'
 import type { LocalServerFacts } from '../facts.ts'
 import { isAwaited, listOwnServices } from './readiness.ts'
 
-/** Tracks the services that may only start when their VIP arrives. A name server such as BIND needs no script for that. */
+/**
+ * Saves whether each service that may only start when its VIP arrives works in the present role, and returns what the runs have
+ * seen of it. `by` names what would start it: a notify script, or on port 53 a name server such as BIND, which needs no script.
+ */
 export async function gatherTakeover(
   facts: LocalServerFacts,
   model: Model,

@@ -50,16 +50,25 @@ export async function gatherOnDirector(
   const facing = Object.fromEntries(
     vips.map(vip => [vip, options.interface.length > 0 ? options.interface : listLinks(vip, model, all)]),
   )
-  const asked = gatherSockets(targets, isLocal, probes, deadline)
-  const request = { targets, likely: [], gateways: [], interfaces: all, facing, isLocal, sockets: asked }
+  const pendingSockets = gatherSockets(targets, isLocal, probes, deadline)
+  const request = {
+    targets,
+    likely: [],
+    gateways: [],
+    interfaces: all,
+    facing,
+    isLocal,
+    sockets: pendingSockets,
+  }
   const ports = options['local-service'].flatMap(({ vip, protocol, port }) => {
     const key: string = keyOfService(vip, { protocol, port })
     return protocol === 'TCP' && !isElsewhere ? { key, vip, port } : []
   })
   const proxies = findProxies(probes, deadline)
+  // The processes of HAProxy or nginx behind the ports. Their open files are counted.
   const suspects = proxies.then(found => listProxyProcesses(ports, found))
   const [sockets, path, filter, programs] = await Promise.all([
-    asked.then(found => addAbsentVips(found, targets, findRole, probes)),
+    pendingSockets.then(found => addAbsentVips(found, targets, findRole, probes)),
     gatherPath({ ...request, suspects }, probes, deadline),
     selectFirewall(firewall, targets, { facing, interfaces, directors: [] }, probes, deadline),
     proxies.then(found => gatherPrograms(ports, found, probes, deadline, options['role-checks'])),
@@ -128,7 +137,10 @@ async function readOwnConfig(
   }
 }
 
-/** Lists the interfaces on which packets for a VIP arrive or leave. That of a virtual MAC address may not exist on a standby. */
+/**
+ * Lists the interfaces on which packets for a VIP arrive or leave: its own one, and for a vmac also the interface below it.
+ * They come from keepalived.conf too, because a standby has no VIP, and perhaps no vmac.
+ */
 function listLinks(vip: string, model: Model | undefined, all: readonly Interface[]): readonly string[] {
   const configured = (model?.instances ?? []).flatMap(({ vips, interface: main, ownInterface }) =>
     vips.flatMap(({ address, device }) =>

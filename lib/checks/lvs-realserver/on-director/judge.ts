@@ -42,21 +42,22 @@ import { report } from './rules.ts'
  */
 export function judgeOnDirector(facts: LocalServerFacts, options: RealServerOptions): Finding {
   const services = listOwnServices(facts)
-  const seen = services.filter(service => !isUntested(service))
-  const { held = [], standing = [] } = Object.groupBy(seen, ({ isHeld }) => (isHeld ? 'held' : 'standing'))
+  const tested = services.filter(service => !isUntested(service))
+  const { held = [], standing = [] } = Object.groupBy(tested, ({ isHeld }) => (isHeld ? 'held' : 'standing'))
   const { firewall } = facts
   const unknown = [
     ...judgeUnreadableAddresses(facts),
     ...judgeUnreadableSockets(facts),
     ...(firewall !== 'not asked' && !firewall.ok ? judgeFirewall([], facts, options) : []),
   ]
-  // A connection to a VIP that is not here would reach the other director.
+  // For VIPs that are not here, the results about clients and redirects are dropped: a test connection reaches the other
+  // director.
   const asStandby: LocalServerFacts = {
     ...facts,
     redirects: {},
     path: facts.path && { ...facts.path, ways: [], beyond: [], lost: undefined },
   }
-  // A standby reports each problem under one rule, so --state would not find the original one.
+  // A standby reports every problem as `standby-unready`. So --state RULE=ok is applied here, while the original rule is known.
   const isExcused = ({ rule }: Finding): boolean =>
     options.state.findLast(each => each.rule === rule)?.state === 'OK'
   const circumstances = {
@@ -130,6 +131,7 @@ function judgeUntestedServices(services: readonly OwnService[], facts: LocalServ
   return [reportSockets('sockets-unreadable', text, { about, values, actions })]
 }
 
+/** Runs the judges of a real server on these services: the path of packets, closed ports, accept queues and the firewall. */
 function judgeServices(
   services: readonly OwnService[],
   facts: LocalServerFacts,

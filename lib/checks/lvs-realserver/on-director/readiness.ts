@@ -62,6 +62,7 @@ export function listOwnServices(facts: LocalServerFacts): OwnService[] {
     if (vip === undefined) return []
     const key = keyOfService(vip.address, port)
     const found: ServiceReadiness['socket'] = findState(listening, vip, forwarded)
+    // A service that has run on this standby before does not wait for its VIP: it has failed.
     const isLost: boolean = isAwaited({ socket: found }) && facts.takeover?.[key]?.seen === 'on the standby'
     return { key, isHeld: vip.role === 'holder', socket: isLost ? 'closed' : found, listening }
   })

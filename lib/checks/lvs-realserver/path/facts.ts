@@ -106,7 +106,7 @@ export interface Ipv6Facts {
   readonly lacking?: readonly string[]
 }
 
-/** Counts the connections that a listening socket has dropped, although its queues had room. */
+/** Counts the connections that a listening socket has dropped although its queues had room, as for lack of a return route. */
 export function countRefused(rises: Readonly<Record<string, number>>): number {
   return (rises.ListenDrops ?? 0) - (rises.ListenOverflows ?? 0) - (rises.TCPReqQFullDrop ?? 0)
 }

@@ -5,7 +5,10 @@ import { mayBeFirewall } from '#shared/firewall/facts.ts'
 import { conntrackLimits } from '#shared/kernel/facts.ts'
 import { kernelRules } from '#shared/kernel/rules.ts'
 
-// The names of cases that a judge selects.
+// Fields of a rule. `breaks`: the components that fail because of it. `blames`: the kinds of host settings behind it.
+// `refutedBy`: the client connections that contradict it.
+
+// Keys of `cases` in the rules. A judge passes one to `report`, and the finding gets the state of that case.
 export const ifFewClients = 'if fewer than half of the clients are affected'
 export const ifLostLater = 'if the answers get lost after they leave this host'
 

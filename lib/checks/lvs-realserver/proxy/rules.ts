@@ -3,7 +3,10 @@ import { declareValues, type Rules } from '@lvs/host/findings'
 import { makeReporter } from '#core/finding.ts'
 import { minorRisk } from '#core/rule-defaults.ts'
 
-/** The name of a case that a judge selects. */
+// Fields of a rule. `shows`: the component whose failure it reports. `breaks`: the components that fail because of it.
+// `explains`: the rules that it causes.
+
+/** A key of `cases` in a rule. A judge passes it to `report`, and the finding gets the state of that case. */
 export const ifOthersAreBackups = 'on a standby, or if all but one are backup servers'
 
 /**

@@ -73,7 +73,7 @@ async function findOwners(
 
 /**
  * Finds the endpoints of health checks on which nothing listens, although their service does.
- * If the health checks are unknown, it tests the port of the service: the monitoring host may know them.
+ * If the ports of the health checks are unknown, it tests that of the service: the monitoring host may know that they use it.
  */
 export async function findClosedEndpoints(
   targets: readonly ForwardedService[],
@@ -97,7 +97,7 @@ export async function findClosedEndpoints(
       redirect,
       healthPorts = service.protocol === 'TCP' && !rip ? [service.port] : [],
     } = target
-    // The rule may redirect the health checks too.
+    // A closed service has its own finding. And the rule that redirects clients may redirect the health checks too.
     if (!isOpen || redirect !== undefined) return []
     const hosts: string[] = rip !== undefined ? [rip] : vip === undefined ? [] : listOwn(vip)
     const closed: number[] = healthPorts.filter(port => !hosts.some(host => isServed(host, port)))

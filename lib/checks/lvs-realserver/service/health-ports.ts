@@ -30,7 +30,7 @@ export function judgeHealthPorts(
   ]
 }
 
-/** The monitoring host calls this too, if only it knows the health checks. */
+/** Makes the finding for these closed endpoints. The monitoring host calls this too, if only it knows the health checks. */
 export function reportHealthPorts(closed: readonly OwnEndpoint[], about: ProblemSubjects): Finding {
   const names: string = joinWords(uniq(closed.map(({ address, port }) => formatEndpoint(address, port))), 3)
   const text = `nothing listens on ${names}, where the health checks connect, so the directors send no clients`

@@ -18,7 +18,10 @@ import { ifRedirectUnknown } from '../vips/rules.ts'
 import { type ServicePortState, socketEndpointOf } from './listening.ts'
 import { report } from './rules.ts'
 
-/** Reports closed ports at addresses that this host has: it refuses the clients. */
+/**
+ * Reports closed ports at addresses that this host has: it refuses the clients. `openOn` lists where a port is open instead.
+ * @param unread names other ports to which firewall rules that the check has not read may send the clients
+ */
 export function judgeClosedPorts(
   ports: readonly ServicePortState[],
   sockets: SocketFacts,

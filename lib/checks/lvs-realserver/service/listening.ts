@@ -44,6 +44,8 @@ function findPort(
 ): ServicePortState {
   const { rip, checkPort, redirect } = target
   if (redirect?.isElsewhere && address !== undefined) {
+    // The service is on another host or in a container, so only the test connection (`asked`) counts. Without one, it counts as
+    // open.
     const isOpen = (facts.asked[formatEndpoint(address, port.port)] ?? 'answers') === 'answers'
     return { target, port, isOpen, checksPass: false, openOn: [] }
   }
@@ -60,7 +62,8 @@ function findPort(
   }
   // Without an address any socket counts that other hosts can reach.
   const isOpen = address === undefined ? outward.length > 0 : isOpenAt(address)
-  // If the address of the real server is unknown, it is taken to have the family of the VIP.
+  // If the address of the real server is unknown, it is taken to have the family of the VIP. So a wildcard socket only passes the
+  // health checks if it also serves the VIP.
   const isLikeVip = (socket: Socket) => !isWildcard(socket) || address === undefined || isOpen
   const isChecked = (at: string): boolean =>
     checkPort === undefined

@@ -3,6 +3,8 @@ import { makeReporter } from '#core/finding.ts'
 import { inferredOutage, unknownRuleDefaults } from '#core/rule-defaults.ts'
 import { ifRedirectUnknown } from '../vips/rules.ts'
 
+// Fields of a rule. `breaks`: the components that fail because of it. `blames`: the kinds of host settings behind it.
+
 export const serviceRules = {
   'service-down': {
     ...inferredOutage,

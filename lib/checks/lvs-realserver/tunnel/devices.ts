@@ -1,3 +1,5 @@
+/** Extracts from the facts of a real server what the tunnel judge compares: the expected tunnel traffic, and the interfaces. */
+
 import { addressesOf, familyOf } from '@lvs/host/addresses'
 import { groupAlike } from '@lvs/host/data'
 import { valueIfOk } from '@lvs/host/probes'
@@ -14,6 +16,7 @@ export function groupByTunnel(targets: readonly ForwardedService[]): TunnelTraff
   const all = targets.flatMap(target => {
     const { method, vip, rip } = target
     if (method !== 'TUN' || vip === undefined) return []
+    // A service with `rip` comes from keepalived.conf, whose default is IPIP. With options alone, the type is unknown.
     const tunnel = target.tunnel ?? (rip === undefined ? undefined : ({ type: 'ipip' } as const))
     return { target, vip, way: { tunnel, rip, inner: familyOf(vip), outer: familyOf(rip ?? vip) } }
   })
@@ -35,7 +38,7 @@ export function listTunnelDevices(facts: LocalServerFacts): TunnelDevice[] {
   })
 }
 
-/** Lists the VIPs of TUN that this host neither has nor redirects. On a director, keepalived may manage them. */
+/** Lists the VIPs of TUN that this host neither has nor redirects. None on a director, where keepalived may manage them. */
 export function findAbsentVips(facts: LocalServerFacts): AbsentServerVips | undefined {
   const targets = valueIfOk(facts.expected)?.targets.filter(({ method }) => method === 'TUN') ?? []
   const absent = listVips(targets, facts).filter(vip => locateVip(vip).status === 'missing')

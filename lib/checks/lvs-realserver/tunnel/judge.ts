@@ -48,6 +48,7 @@ function judgeUnreadable(
   return setting?.ok === false ? [reportUnreadableSetting(`rp_filter of ${name} is unknown`, setting)] : []
 }
 
+/** Reports a tunnel whose MTU leaves no room for the outer IP header on the interfaces to the directors. */
 function judgeMtu(
   { name, mtu }: TunnelDevice,
   { vips, about, outer: family }: TunnelTraffic,
@@ -57,7 +58,7 @@ function judgeMtu(
   const names = vips.flatMap(vip => facts.facing[vip] ?? [])
   const outer = interfacesOf(facts).filter(link => names.includes(link.name) && link.mtu > 0)
   const [narrowest] = outer.toSorted((one, other) => one.mtu - other.mtu)
-  // If the outer interface is too narrow even for IPv6, this is the problem.
+  // An outer interface whose MTU is too small even for IPv6 has its own finding.
   const isNarrow = Object.keys(facts.path?.ipv6?.narrow ?? {}).includes(narrowest?.name ?? '')
   if (narrowest === undefined || isNarrow || mtu <= narrowest.mtu - header) return []
   const expected = narrowest.mtu - header

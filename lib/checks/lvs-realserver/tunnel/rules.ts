@@ -2,6 +2,9 @@ import type { Rules } from '@lvs/host/findings'
 import { makeReporter } from '#core/finding.ts'
 import { ifClientsConnect, inferredOutage } from '#core/rule-defaults.ts'
 
+// Fields of a rule. `breaks`: the components that fail because of it. `explains`: the rules that it causes. `blames`: the kinds
+// of host settings behind it. `refutedBy`: the client connections that contradict it.
+
 export const tunnelRules = {
   'tunnel-down': {
     ...inferredOutage,

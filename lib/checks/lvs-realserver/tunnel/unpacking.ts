@@ -65,7 +65,7 @@ function isUp({ flags }: TunnelDevice): boolean {
   return flags.includes('UP')
 }
 
-/** Returns the interfaces that are meant for these packets, whether they are up or not. */
+/** Returns the interfaces that are meant for these packets, whether they are up or not. IPVS never sends a GRE key. */
 function selectFitting(sent: TunnelTraffic, devices: readonly TunnelDevice[]): TunnelDevice[] {
   const { tunnel, rip } = sent
   const types: readonly Tunnel['type'][] = tunnel === undefined ? ['ipip', 'gre'] : [tunnel.type]
@@ -174,6 +174,7 @@ function describeLoss({ vips }: TunnelTraffic, packets: string): Phrase {
   return say`${thisHost} drops all ${packets}${vips.length === 0 ? '' : ` for ${joinWords(vips)}`}`
 }
 
+/** Returns the FOU ports (`ip fou`) of the right family that listen on the address of the real server, or on all. */
 function selectReached({ outer, rip }: TunnelTraffic, ports?: readonly FouPort[]): FouPort[] | undefined {
   return ports?.filter(({ family, local = rip }) => family === outer && local === rip)
 }

@@ -32,6 +32,6 @@ export function judgeScript(facts: ScriptFacts | undefined, options: RealServerO
   const rule = isFromEditor ? 'vip-script-line-ends' : 'vip-script-cannot-run'
   const text = `the VIP script ${path} ${describeFlaw(flaw)}`
   const finding = report(rule, text, { values: { ...values, ...flaw }, actions: [fixFlaw(flaw, path)] })
-  // The backup is then the good one: a new copy would spoil it.
+  // If an editor has spoiled the script, the backup is the good one. Its finding about line ends would advise a new copy.
   return [finding, ...ofBackup.filter(finding => !isFromEditor || finding.rule !== 'backup-line-ends')]
 }

@@ -3,6 +3,8 @@ import { makeReporter } from '#core/finding.ts'
 import { minorRisk, unknownRuleDefaults } from '#core/rule-defaults.ts'
 import { backupRules } from '#shared/backup/rules.ts'
 
+// Fields of a rule. `breaks`: the components that fail because of it.
+
 export const scriptRules = {
   'vip-script-missing': {
     ...minorRisk,

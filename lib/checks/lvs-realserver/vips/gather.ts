@@ -29,7 +29,7 @@ export async function readLocalRoutes(
 const maxAskedVips: number = 20
 
 /**
- * Looks for VIPs that no interface has in the other routing tables, and adds the routes that the kernel uses.
+ * Searches the other routing tables for local routes to VIPs that no interface has, and adds those that the kernel uses.
  * `routed` has the VIPs whose route only works for marked packets or transparent sockets, as with TPROXY.
  */
 export async function addOtherTables(

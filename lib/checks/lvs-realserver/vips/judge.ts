@@ -93,6 +93,10 @@ function selectPorts(
   return ports.filter(({ target }) => targets.has(target))
 }
 
+/**
+ * Makes the finding for VIPs with the same state: UNKNOWN if unread rules may redirect them, `drained` if the service is stopped
+ * too, and otherwise an outage. The fix sets the ARP sysctls first if an IPv4 VIP needs them.
+ */
 function reportAbsence(
   vips: readonly ExpectedServerVip[],
   { location, closed, checksPass, isPartly, isDoubted }: MissingVipState,
@@ -117,7 +121,7 @@ function reportAbsence(
       facts,
     )
     const byAddress = restore('If this host has no rule for that, run')
-    // Only a host that expects its VIPs on lo needs the ARP settings.
+    // A host with the ARP settings probably had its VIPs on lo, so restoring them comes first.
     const actions = settings.length === 0 ? [byAddress, declare] : [declare, byAddress]
     return report('vip-not-bound', text, { ...lost, case: ifRedirectUnknown, actions })
   }

@@ -29,6 +29,7 @@ export async function findManagedVips(
   if (!found.ok && !model.ok && model.kind === 'missing') return undefined
   const own = new Set(ownAddressesOf(interfacesOf(host)))
   const named = { vips: addressesOf(vips), ports: [], method: 'DR', family: undefined } as const
+  // The VIPs for which this host is a real server, according to its own keepalived.conf or else its IPVS table.
   const served =
     model.ok && model.value.virtualServers.length > 0
       ? targetsOfModel(model.value, own, named).targets.flatMap(({ vip, rip }) => (rip && vip) ?? [])

@@ -2,7 +2,10 @@ import type { Rules } from '@lvs/host/findings'
 import { makeReporter } from '#core/finding.ts'
 import { inferredOutage } from '#core/rule-defaults.ts'
 
-/** The name of a case that a judge selects. */
+// Fields of a rule. `breaks`: the components that fail because of it. `explains`: the rules that it causes. `blames`: the kinds
+// of host settings behind it.
+
+/** A key of `cases` in a rule. A judge passes it to `report`, and the finding gets the state of that case. */
 export const ifRedirectUnknown = 'if firewall rules that the check does not know may redirect the packets'
 
 export const vipRules = {

@@ -1,11 +1,14 @@
-/** Saves what has worked on this host without firewall rules. If that is gone, no unread rule can explain it. */
+/**
+ * Saves which VIPs, sockets and ARP settings earlier runs have seen on this host. A host that had them does not rely on firewall
+ * rules instead. So if one is gone, the check reports a fault even if it cannot read the rules.
+ */
 
 import type { Probes } from '@lvs/host/probes'
 import { openStored, storedFiles } from '@lvs/host/state'
 import { isFullyRead } from '#shared/firewall/facts.ts'
 import type { ForwardedService, LocalServerFacts } from '../facts.ts'
 
-/** The oldest entries are dropped. */
+/** The maximum number of saved entries. The oldest ones are dropped. */
 const maxEntries: number = 5_000
 
 /** Returns the entries that say: this host has the VIP, a socket for the service, and the ARP settings. */

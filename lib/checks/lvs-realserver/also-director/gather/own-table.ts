@@ -25,7 +25,7 @@ import { uniq } from 'es-toolkit/array'
 import type { ForwardingLoop, OwnTableFacts } from '../../facts.ts'
 import { isVipOwner } from '../../interfaces/director-links.ts'
 
-const socketLimit = 64 * 1024 * 1024
+const maxSocketTableBytes = 64 * 1024 * 1024
 /** Minimum number of half-open connections that show a loop. A failover may leave one or two connections that have just begun. */
 const minLoopConnections = 3
 const unknownTable = failure(
@@ -42,7 +42,10 @@ export interface OwnTableRequest {
   readonly mayBeUnlisted: boolean
 }
 
-/** Reads whether the IPVS table of this host balances the VIPs, and whether it also does so as a standby. */
+/**
+ * Reads whether the IPVS table of this host balances the VIPs, and whether it also does so as a standby.
+ * Returns undefined if the table has neither one of the VIPs nor a firewall mark.
+ */
 export async function readOwnTable(
   { vips, interfaces, mayBeUnlisted }: OwnTableRequest,
   probes: Probes,
@@ -64,9 +67,10 @@ export async function readOwnTable(
   const mayChooseOther = ({ scheduler, servers }: TableService): boolean =>
     findScheduler(scheduler).hashes === undefined && servers.some(({ address }) => !isOwn(address))
   const isHeld = (vip: string): boolean => isVipOwner(findAddressAssignments(vip, interfaces))
-  const waiting = (marks ? vips : balanced).filter(vip => own.has(vip) && !isHeld(vip))
+  // The VIPs that this host has only as a real server, for example on lo.
+  const standbyVips = (marks ? vips : balanced).filter(vip => own.has(vip) && !isHeld(vip))
   const backupOnly = await readSysctl(['net', 'ipv4', 'vs', 'backup_only'], probes)
-  const loop = waiting.length > 0 ? await findLoop(waiting, isOwn, probes, deadline) : undefined
+  const loop = standbyVips.length > 0 ? await findLoop(standbyVips, isOwn, probes, deadline) : undefined
   const listOthers = (vip: string): string[] =>
     (byVip.get(vip) ?? []).flatMap(({ servers }) =>
       servers.flatMap(({ address }) => (isOwn(address) ? [] : address)),
@@ -83,7 +87,7 @@ export async function readOwnTable(
     shared: balanced.filter(vip => byVip.get(vip)?.some(mayChooseOther)),
     marks,
     backupOnly,
-    ...(waiting.length > 0 && (await lacksBackupDaemon(probes)) && { lacksBackupDaemon: true }),
+    ...(standbyVips.length > 0 && (await lacksBackupDaemon(probes)) && { lacksBackupDaemon: true }),
     ...([...byVip.keys()].some(isHeld) && { isActive: true }),
     ...(loop && { loop }),
     ...(unlisted.length > 0 && { unlisted }),
@@ -96,7 +100,7 @@ export async function readOwnTable(
  */
 async function lacksBackupDaemon(probes: Probes): Promise<boolean> {
   for (const name of ['udp', 'udp6']) {
-    const sockets = await readKernelFile(`/proc/net/${name}`, socketLimit, formats.sockets, probes)
+    const sockets = await readKernelFile(`/proc/net/${name}`, maxSocketTableBytes, formats.sockets, probes)
     if (sockets.ok ? hasMulticastReceiver(sockets.value) : sockets.kind !== 'missing') return false
   }
   return true

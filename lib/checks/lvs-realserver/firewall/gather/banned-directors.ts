@@ -32,7 +32,7 @@ export async function findBannedDirectors(
   if (banned.length === 0 || banned.length > maxBannedNeighbours) return []
   const arping = await findArping('arping', probes, deadline)
   if (!arping.ok) return []
-  // This host has the VIP too: it must not announce it.
+  // `quiet` sends from 0.0.0.0. This host has the VIP too, and must not announce it.
   const request = { address: vip, interface: link.name, count: 1, quiet: true }
   const vipOwners = await probeArp(arping.value, request, probes, deadline)
   const neighbours = await readNeighbours(probes, deadline)

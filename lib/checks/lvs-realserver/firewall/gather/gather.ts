@@ -18,8 +18,8 @@ import { tryPorts } from '../../service/gather.ts'
 const maxTestedRedirects = 5
 
 /**
- * Keeps the firewall rules that matter for the service.
- * If they send clients elsewhere, one test connection shows whether that endpoint responds.
+ * Keeps the firewall rules that matter for the services, and adds the directors and clients to trace through them.
+ * If a rule sends clients elsewhere, one test connection shows whether that endpoint responds (`redirects`).
  */
 export async function selectFirewall(
   read: FirewallFacts,
@@ -55,7 +55,8 @@ export async function selectFirewall(
       : [],
   )
   if (redirected.length === 0) return { firewall, directors, clients, redirects: {} }
-  // The connection of the check comes from this host, so it meets other rules than those of clients.
+  // The test connection comes from this host, so it meets other rules than clients do. A gap is noted if a rule may stop the
+  // clients after the redirect (`rest`). An endpoint is not tested if a rule may stop the test connection itself.
   const { noteAnyLoss } = await import('#shared/firewall/undecidable-rules.ts')
   noteAnyLoss(ruleset, redirected.flatMap(({ rest }) => rest ?? []).slice(0, maxTestedRedirects), probes)
   const byName = new Map(
@@ -85,7 +86,7 @@ export async function selectFirewall(
   return { firewall, directors, clients, redirects }
 }
 
-/** Returns the recent clients of each address of this host, or a sample of them. */
+/** Returns the recent clients of each address of this host. A list longer than `fewClients` counts as a sample. */
 async function findClients(probes: Probes, deadline: Deadline): Promise<LocalServerFacts['clients']> {
   const others = (await readClients(probes, deadline)).filter(({ address, served }) => address !== served)
   const known = [...Map.groupBy(others, ({ served }) => served)]

@@ -44,9 +44,9 @@ const maxSnapshots = 5
 const [interval, reserve] = [1_000, 1_500]
 
 /**
- * Finds a neighbour that does not answer ARP while connections get lost because of that: a client that the switch separates
- * from this host, or a gateway that does not exist. Such connections leave no trace but a counter.
- * `links` are the interfaces on which responses may leave.
+ * Finds a neighbour that does not answer ARP while connections get lost because of that: a client that the switch separates from
+ * this host, or a gateway that does not exist. Such connections leave no trace but the counter ListenDrops.
+ * `links` are the interfaces on which responses may leave, and `first` the counters at the start of the check.
  */
 export async function findLostAnswers(
   links: readonly string[],

@@ -110,6 +110,7 @@ export async function gatherPath(
     pinned: unlessEmpty(pinned),
     ...(ttl.ok && ttl.value < minTtl ? { ttl: ttl.value } : {}),
   }
+  // The counters are only read again if connections wait, conntrack is crowded, or earlier drops fit a setting that was found.
   const waits = sockets.ok && sockets.value.sockets.some(({ waiting }) => waiting !== undefined)
   const hasDropped = (counter: string): boolean => (first.get(counter) ?? 0) > 0
   const isSuspicious =
@@ -178,7 +179,7 @@ async function findDefaultRouteMismatches(
     async ({ address, link: { name: link } }): Promise<DefaultRouteMismatch[]> => {
       const family = familyOf(address)
       const leaves = find(family === 4 ? '0.0.0.0' : '::')?.device
-      // Then the counters may show responses to banned hosts, or another table has the default route.
+      // A missing default route proves nothing if blackhole routes may raise the same counters, or if another table may have one.
       if (leaves === undefined) return refusing.has(family) || hasPolicies ? [] : [{ family, link }]
       if (leaves === link || family === 6) return []
       const rpFilter = await readSetting(link, 'rp_filter', probes)
@@ -251,15 +252,15 @@ async function gatherClientPaths(
 ): Promise<readonly ClientPath[]> {
   if (served.length + behindNat.length === 0) return []
   const clients = await readClients(probes, deadline)
-  // Behind NAT, this host's own connections have the same address.
-  // So only clients count that wait, or that a newer route leads to another interface.
-  const isTaken = ({ address, served: used }: Client) => {
+  // Behind NAT, this host's own connections have the same address as those of clients. So a client only counts if it has a
+  // half-open connection (`waitsFor`), or if a specific route leads it to another interface.
+  const isDiverted = ({ address, served: used }: Client) => {
     const [route, own] = [routing.find(address), behindNat.find(nat => nat.address === used)]
     return route !== undefined && route.prefix > 0 && route.device !== own?.link.name
   }
-  const waiting = clients.filter(client => client.waitsFor !== undefined || isTaken(client))
+  const waiting = clients.filter(client => client.waitsFor !== undefined || isDiverted(client))
   const nat = [...chooseClients(waiting, behindNat, routing.find), ...listClientsNearVips(behindNat, routing)]
-  const questions = [
+  const clientsToLookUp = [
     ...chooseClients(clients, served, routing.find).filter(
       client => !hasTrivialPath(client, interfaces, routing),
     ),
@@ -269,7 +270,7 @@ async function gatherClientPaths(
       isBehindNat: true as const,
     })),
   ]
-  const paths = await Promise.all(questions.map(makePathLookup(interfaces, probes, deadline)))
+  const paths = await Promise.all(clientsToLookUp.map(makePathLookup(interfaces, probes, deadline)))
   return paths.flatMap(path => {
     const earlier = clients.filter(({ served, waitsFor }) => served === path.served && waitsFor === undefined)
     if (path.isBehindNat && path.isKnown && path.waitsFor === undefined) {
@@ -278,7 +279,7 @@ async function gatherClientPaths(
         ({ address }) => routing.find(address)?.network !== routing.find(path.served)?.network,
       )
       const isLost = !path.answer.ok || path.isDead || isUnanswered(path.nextHop)
-      return isLost && far.every(isTaken) ? path : []
+      return isLost && far.every(isDiverted) ? path : []
     }
     return path.waitsFor !== undefined && doAllWait(earlier, clients)
       ? { ...path, allWait: true as const }

@@ -8,9 +8,8 @@ import type { ClientPathFacts, ListeningProcess, OpenFiles } from '../facts.ts'
 const countLimit: number = 200_000
 
 /**
- * Finds processes of the service that have hardly any file descriptor left.
- * Only root and the privileged helper can see this.
- * If none of the `suspects` is near its limit, ss need not run: it examines each connection of each process.
+ * Finds processes of the service that use 90 % of their file descriptors. Only root and the privileged helper can see this.
+ * `suspects` are the pids that may serve the ports. If none is near its limit, ss need not run: it examines each connection.
  */
 export async function findProcessesNearFileLimit(
   targets: readonly ForwardedService[],
@@ -18,6 +17,7 @@ export async function findProcessesNearFileLimit(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Pick<ClientPathFacts, 'files' | 'listeners'>> {
+  // The files of process 1 show whether this user may see those of other users.
   if (!(await probes.listDirectory('/proc/1/fd', countLimit)).ok) return {}
   const known: readonly number[] | undefined = await suspects
   if (known !== undefined && known.length <= processLimit) {

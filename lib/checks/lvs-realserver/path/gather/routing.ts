@@ -110,10 +110,11 @@ export function makePathLookup(
     const vrf = interfaces.find(({ name }) => name === link)?.vrf
     const setting = familyOf(served) === 6 ? undefined : await readSetting(link, 'rp_filter', probes)
     const rpFilter = setting?.ok === true && effectiveSetting(setting.value) > 0 ? setting.value : undefined
-    const isAsked = isKnown && isTunnelled !== true && (vrf !== undefined || rpFilter !== undefined)
+    // The route of the incoming packet is only looked up if a VRF or rp_filter may drop it.
+    const checksArrival = isKnown && isTunnelled !== true && (vrf !== undefined || rpFilter !== undefined)
     const [answer, arrival] = await Promise.all([
       get([client, 'from', served]),
-      isAsked ? get([served, 'from', client, 'iif', link]) : undefined,
+      checksArrival ? get([served, 'from', client, 'iif', link]) : undefined,
     ])
     const path = { ...question, arrival, rpFilter, vrf, answer }
     const { device, gateway, type } = answer.ok ? answer.value : {}
@@ -121,7 +122,8 @@ export function makePathLookup(
     const leaving = interfaces.find(({ name }) => name === device)
     if (leaving !== undefined && (!isRunning(leaving) || leaving.kind === 'dummy'))
       return { ...path, isDead: true }
-    // The client is there: its packets have just arrived. But if it waits, its MAC address may be wrong.
+    // A client on this link needs no test, because its packets have arrived. But with a half-open connection, its MAC may be
+    // wrong.
     if (gateway === undefined && device === link && waitsFor === undefined) return path
     const hop = gateway ?? client
     const state = asked.getOrInsertComputed(`${hop} ${device}`, () => findNeighbour(hop, device))

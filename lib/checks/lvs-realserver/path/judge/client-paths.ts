@@ -32,7 +32,11 @@ export const findGateway: Action = inspect(
   `grep -rsiw -e gateway -e via ${Object.values(networkDirectories).join(' ')} /etc/systemd/network /etc/NetworkManager /etc/sysconfig`,
 )
 
-/** Reports where packets of clients stop on this host, with DR and TUN. */
+/**
+ * Reports where packets of clients stop on this host, with DR and TUN. A path stands for `clients` of `all` known clients.
+ * `arrival` and `answer` are the kernel's routes for its request and its response. `special` is a route that leads the response
+ * away from `link`, and `waitsFor` the port of a half-open connection.
+ */
 export function judgeClientPaths(paths: readonly ClientPath[]): Finding[] {
   const found = paths.filter(isJudgedHere).flatMap(path => {
     const problem = isBan(path) ? undefined : (judgeArrival(path) ?? judgeAnswer(path))
@@ -56,7 +60,7 @@ export function judgeClientPaths(paths: readonly ClientPath[]): Finding[] {
   })
 }
 
-/** Reports responses that no client confirms, although nothing on this host stops them. */
+/** Reports that all earlier clients have several half-open connections (`allWait`), although this host stops no response. */
 export function judgeHalfOpen(paths: readonly ClientPath[] = []): Finding[] {
   const path = paths.find(({ allWait, isBehindNat }) => allWait && !isBehindNat)
   if (path === undefined) return []
@@ -85,7 +89,10 @@ function isJudgedHere({ isBehindNat, isKnown, special, answer }: ClientPath): bo
   return !isBehindNat || (isKnown && special !== undefined && !answer.ok)
 }
 
-/** True if a route blocks only a few clients of other networks. Such a ban is intended. */
+/**
+ * True for a ban, which is intended: a route blocks one client of another network, or fewer than half of them.
+ * Behind NAT, a blocked client with a half-open connection counts as banned.
+ */
 function isBan({ answer, isNear, special, clients, all, isBehindNat, waitsFor }: ClientPath): boolean {
   if (isBehindNat) return waitsFor !== undefined
   return !answer.ok && special !== undefined && !isNear && clients * 2 < Math.max(all, 4)

@@ -19,7 +19,10 @@ import {
 import { report } from '../rules.ts'
 import { findGateway, judgeClientPaths } from './client-paths.ts'
 
-/** Reports where packets stop on this host, grouped by the stage of their path. */
+/**
+ * Reports where packets stop on this host, grouped by the stage of their path.
+ * `path.rises` has the increase of the kernel's drop counters during the check, if it has read them twice.
+ */
 export function judgePath(
   path: ClientPathFacts = { ways: [], beyond: [] },
   targets: readonly ForwardedService[],
@@ -144,11 +147,14 @@ function judgeLost({ neighbour, link, connections }: LostAnswers): Finding {
   })
 }
 
-/** Reports dropped packets of clients in other networks. None of them has ever had a response, so only the counters show them. */
+/**
+ * Reports that clients of other networks are dropped, because the default route is missing or rp_filter expects them elsewhere.
+ * None of them has ever had a response, so only the counters show them.
+ */
 function judgeDefaultRouteMismatches({ beyond, rises, ways: paths }: ClientPathFacts): Finding[] {
   if (rises === undefined) return []
   return beyond.flatMap(({ family, link, leaves, rpFilter }) => {
-    // Known clients have shown it already.
+    // If a client of another network is known, its own path is judged instead.
     const isKnown = paths.some(path => path.isKnown && !path.isNear && familyOf(path.client) === family)
     if (isKnown) return []
     if (leaves !== undefined && rpFilter !== undefined) {

@@ -7,10 +7,10 @@ import type { Pool } from '@lvs/balancers/pools'
 export interface PoolContext {
   /** The services whose VIP this director holds, so that it has their clients. */
   readonly held: ReadonlySet<string>
-  /** The pools that the site file calls unused. `used` has those that earlier snapshots have shown in use. */
+  /** The pools that the site file or --unused-pool calls unused. `used` has those that earlier snapshots have shown in use. */
   readonly unused?: ReadonlySet<string>
   readonly used?: ReadonlySet<string>
-  /** Set for a single check, whose declarations are options. */
+  /** Set if one director is checked alone, not as a part of a cluster. Hints then name options instead of the site file. */
   readonly isAlone?: true
   /**
    * True if the director with the clients has lost this pool too, or its agent does not respond.
@@ -23,6 +23,7 @@ export interface PoolContext {
   readonly mayBeAsked?: (pool: Pool) => boolean
 }
 
+/** True if this director holds the VIP of a service of these pools. */
 export function isHeld(pools: readonly Pool[], { held }: PoolContext): boolean {
   return pools.some(({ services }) => services.some(key => held.has(key)))
 }

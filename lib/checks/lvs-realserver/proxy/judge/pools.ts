@@ -48,21 +48,19 @@ import {
 export function judgePools(
   tree: Tree,
   balancer: Balancer,
-  circumstances: PoolContext,
+  context: PoolContext,
 ): Record<'empty' | 'others', Finding[]> {
   const { empty = [], working = [] } = Object.groupBy(tree.pools, pool =>
     hasServer(pool) === 'no' ? 'empty' : 'working',
   )
   return {
-    empty: judgeEmpty(empty, tree, circumstances),
-    others: [
-      ...judgeLeaders(working, balancer, circumstances),
-      ...judgeDown(working, balancer, circumstances),
-    ],
+    empty: judgeEmpty(empty, tree, context),
+    others: [...judgeLeaders(working, balancer, context), ...judgeDown(working, balancer, context)],
   }
 }
 
-function judgeDown(pools: readonly Pool[], balancer: Balancer, circumstances: PoolContext): Finding[] {
+/** Reports backends that are down in pools that still have others, with one finding for each defect. */
+function judgeDown(pools: readonly Pool[], balancer: Balancer, context: PoolContext): Finding[] {
   const down = pools.flatMap(pool =>
     pool.servers.flatMap(server => (server.alive === 'no' && !isPaused(server) ? { pool, server } : [])),
   )
@@ -73,7 +71,9 @@ function judgeDown(pools: readonly Pool[], balancer: Balancer, circumstances: Po
     const servers: Server[] = same.map(({ server }) => server)
     const names: string[] = listNames(servers)
     const first: Server = same[0].server
-    const hasClients: boolean = isHeld(own, circumstances)
+    const hasClients: boolean = isHeld(own, context)
+    // The proxy does not notice that an unchecked backend is down. So that gets clients, unless it is a backup or has another
+    // role.
     const getsClients: boolean = servers.some(
       ({ isUnchecked, isBackup, whyUnused }) => isUnchecked && !isBackup && whyUnused !== 'other role',
     )
@@ -135,18 +135,14 @@ function describeRest(pools: ReadonlySet<Pool>): string {
  * Reports pools in which several servers pass the health check for the leader.
  * Writes that go to several leaders are lost, or contradict each other.
  */
-export function judgeLeaders(
-  pools: readonly Pool[],
-  { name }: Balancer,
-  circumstances: PoolContext,
-): Finding[] {
+export function judgeLeaders(pools: readonly Pool[], { name }: Balancer, context: PoolContext): Finding[] {
   const split: Pool[] = pools.filter(
     pool => new Set(listLeaders(pool).map(({ address }) => address)).size > 1,
   )
   return groupAlike(split, pool => listNames(listLeaders(pool)).join()).map(same => {
     const leaders: Server[] = listLeaders(same[0])
     const about: ProblemSubjects = describeAbout(same, leaders)
-    const hasClients: boolean = isHeld(same, circumstances)
+    const hasClients: boolean = isHeld(same, context)
     const isSpread: boolean = leaders.filter(({ inUse }) => inUse === 'yes').length > 1
     const effect: string = isSpread
       ? `, so ${name} spreads the writes to ${joinWords(nameServices(about), 2)} over them`
@@ -192,25 +188,25 @@ interface EmptyPoolGroup {
 }
 
 /** Reports pools without a usable server. Their websites are down, whether the servers are dead, drained or without an address. */
-function judgeEmpty(empty: readonly Pool[], tree: Tree, circumstances: PoolContext): Finding[] {
+function judgeEmpty(empty: readonly Pool[], tree: Tree, context: PoolContext): Finding[] {
   const targets = new Map<string, Set<string | undefined>>()
   for (const { services, routes } of tree.websites)
     for (const key of services)
       for (const { pool } of routes) targets.getOrInsertComputed(key, () => new Set()).add(pool)
   const identify = (pool: Pool): string =>
-    `${listNames(pool.servers)} ${findUse(pool, false, circumstances)} ${circumstances.findDowntime?.(pool)}`
+    `${listNames(pool.servers)} ${findUse(pool, false, context)} ${context.findDowntime?.(pool)}`
   return groupAlike(empty, identify).flatMap(pools => {
     const [first] = pools
     const about: ProblemSubjects = describeAbout(pools, listSuspects(first))
     const names = new Set(pools.map(({ name }) => name))
     const isWhole: boolean = (about.services ?? []).every(key => targets.get(key)?.isSubsetOf(names) ?? true)
-    const use: PoolUsage = findUse(first, isWhole, circumstances)
+    const use: PoolUsage = findUse(first, isWhole, context)
     const isSwitchedOff: boolean = isUnproven(use) && !isWhole && first.servers.every(isPaused)
     if (use === 'declared' || isSwitchedOff) return []
     return reportLoss(
       { pools, about, isWhole, use, websites: nameWebsites(tree.websites, names) },
       tree,
-      circumstances,
+      context,
     )
   })
 }
@@ -251,11 +247,15 @@ const doubts: Readonly<Partial<Record<PoolUsage, string>>> = {
   disputed: '. The site file calls it unused, but it has had clients',
 }
 
-function reportLoss(loss: EmptyPoolGroup, tree: Tree, circumstances: PoolContext): Finding {
+/**
+ * Makes the finding for empty pools. It is an outage only if this director has their clients, no other pool stands in for them
+ * (`hasDetour`), and they are known to be in use.
+ */
+function reportLoss(loss: EmptyPoolGroup, tree: Tree, context: PoolContext): Finding {
   const { pools, about, isWhole, use, websites } = loss
-  const { findDowntime, isLostEverywhere, mayBeAsked = () => true } = circumstances
+  const { findDowntime, isLostEverywhere, mayBeAsked = () => true } = context
   const [{ name, servers }] = pools
-  const hasClients: boolean = isHeld(pools, circumstances)
+  const hasClients: boolean = isHeld(pools, context)
   const isNeeded: boolean = hasClients && !pools.every(pool => hasDetour(pool, tree))
   const isOutage: boolean = isNeeded && use === 'used'
   const mayAffect: boolean = isOutage || (isNeeded && use === 'unknown')
@@ -281,7 +281,7 @@ function reportLoss(loss: EmptyPoolGroup, tree: Tree, circumstances: PoolContext
       isHeld: hasClients,
       downtime,
     },
-    actions: advise(loss, dead, tree, circumstances),
+    actions: advise(loss, dead, tree, context),
   })
 }
 

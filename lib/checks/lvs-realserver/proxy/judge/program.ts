@@ -19,19 +19,19 @@ import type { PoolContext } from './pool-context.ts'
 import { judgePools } from './pools.ts'
 import { describeAbout, listNames, nameServices } from './sentences.ts'
 
-export function judgeProgram(program: ProgramFacts, circumstances: PoolContext): Finding[] {
-  const { empty, others } = judgePools(program, findBalancer(program.name), circumstances)
+export function judgeProgram(program: ProgramFacts, context: PoolContext): Finding[] {
+  const { empty, others } = judgePools(program, findBalancer(program.name), context)
   return [
     ...empty,
-    ...judgeRivals(program),
-    ...judgeLimits(program, circumstances.held),
+    ...judgeDuplicateProxies(program),
+    ...judgeLimits(program, context.held),
     ...judgeHeadroom(program),
     ...others,
-    ...[judgeChange(program)].flat(),
+    ...[judgeFailedChange(program)].flat(),
   ]
 }
 
-function judgeRivals({ name, rivals = [] }: ProgramFacts): Finding[] {
+function judgeDuplicateProxies({ name, rivals = [] }: ProgramFacts): Finding[] {
   return rivals.map(({ pids, services }) => {
     const about: ProblemSubjects = describeAbout([{ services }])
     const text = say`${name} runs twice on ${thisHost}: processes ${joinWords(pids.map(String))} share the clients of ${joinWords(nameServices(about), 2)}`
@@ -53,6 +53,10 @@ function showConnections([service]: readonly string[]): Action {
   return inspect('See who has the connections', `ss -Htn state established sport = :${port}`)
 }
 
+/**
+ * Reports a maxconn that is reached: by the proxy (`full`), or by the backends of a pool with queued requests.
+ * `held` has the services whose VIP is on this director. Others have no clients here.
+ */
 function judgeLimits({ name, pools, full = [] }: ProgramFacts, held: ReadonlySet<string>): Finding[] {
   const describe = (about: ProblemSubjects, values: Values) => ({
     about,
@@ -90,11 +94,11 @@ function judgeHeadroom({ name, reload, pools, full = [], nearlyFull = [] }: Prog
     scope === 'pool' ? 'ofPools' : 'ofProxy',
   )
   const queued = new Set(pools.flatMap(pool => (pool.queued ? pool.name : [])))
-  const news = [
+  const notYetFull = [
     ...ofProxy.slice(0, full.length > 0 ? 0 : 1),
     ...ofPools.filter(each => !queued.has(each.name)),
   ]
-  return news.map(({ scope, name: part, services, used, limit }) => {
+  return notYetFull.map(({ scope, name: part, services, used, limit }) => {
     const use: string = `${formatCount(used)} of ${formatCount(limit)} connections`
     const subject = {
       process: say`${name} on ${thisHost} uses ${use} (global maxconn)`,
@@ -117,7 +121,8 @@ function judgeHeadroom({ name, reload, pools, full = [], nearlyFull = [] }: Prog
   })
 }
 
-function judgeChange({ name, unit, services, change }: ProgramFacts): Finding | [] {
+/** Reports files that the proxy would not start with (`error`, from the command `test`), or else a failed reload. */
+function judgeFailedChange({ name, unit, services, change }: ProgramFacts): Finding | [] {
   if (change === undefined) return []
   const { test, error, reload } = change
   const facts = {

@@ -54,6 +54,7 @@ export function describeReason(servers: readonly Server[]): string {
   return `${reason}${ages.length === 0 ? '' : ` for ${describeAge(Math.min(...ages))}`}`
 }
 
+/** Returns the hint for a backend that fails its health check, but answers another request. `of` says how the two differ. */
 function adviseOnCheck(
   name: string,
   code: number | undefined,
@@ -88,6 +89,7 @@ export function adviseOnDefect(
   const isHere: boolean = host === '' || host === 'localhost' || isLoopbackAddress(host)
   const place = (action: Action): Action => (isHere ? action : elsewhere(action))
   const service: string = `the service ${port === undefined ? `for ${address}` : `for ${where}`}${isHere ? '' : ` on ${joinWords(hosts, 3)}`}`
+  // Where to search for the cause: in the `name`, at the `port`, in the `program`, or on the network path (`way`).
   const failure = locateDefect(defect?.kind ?? 'check fails')
   if (failure === 'name') return inspect('Look up its name', `getent hosts ${quoteWord(host)}`)
   if (failure === 'port')

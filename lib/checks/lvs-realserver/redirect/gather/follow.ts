@@ -25,8 +25,8 @@ import { hasAddress, isTunnel, listGlobalAddresses } from '../../interfaces/dire
 type Links = Pick<LocalServerFacts, 'interfaces' | 'facing'>
 
 /**
- * Returns where the rules send the clients of a service.
- * `unclear`: they may redirect them. That is no evidence, and the result names the rule as not checked.
+ * Returns where the rules send the clients of a service; undefined if they do not redirect them.
+ * `unclear`: a rule may redirect them. The result of the check then names that rule as not checked.
  * `path` says whether this host has the address, and whether another routing table makes it local.
  */
 export function findRedirect(

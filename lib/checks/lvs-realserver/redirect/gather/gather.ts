@@ -47,36 +47,39 @@ export async function gatherRedirects(
     target => lacksVip(target, request) || (sockets !== undefined && !hasSocket(target, sockets)),
   )
   if (unserved.length === 0) return { targets }
-  const read = await followRules(unserved, request, probes)
+  const byReadRules = await followRules(unserved, request, probes)
   const found = new Map<ForwardedService, Redirect>()
-  for (const [target, redirect] of read) if (redirect !== 'unclear') found.set(target, redirect)
-  const rest = unserved
+  for (const [target, redirect] of byReadRules) if (redirect !== 'unclear') found.set(target, redirect)
+  const unexplained = unserved
     .filter(target => !found.has(target))
     .map(target => {
       const port = findAssumedPort(target, request)
       return { target, port, ...guessSocket(target, port, sockets ?? [], targets) }
     })
-  const isUnread = rest.length > 0 && !isFullyRead(firewall)
-  const usual = rest.find(({ isUsual }) => isUsual)?.socket
+  const isUnread = unexplained.length > 0 && !isFullyRead(firewall)
+  const usual = unexplained.find(({ isUsual }) => isUsual)?.socket
+  // `likely` or `possible` if rules that the check has not read may redirect clients. Otherwise falsy.
   const unread = isUnread && (routed.length > 0 ? 'likely' : await mayHaveNatRules(usual, probes, deadline))
-  const open = rest.filter(({ target }) => unread || read.has(target))
-  const isAnyAbsent = open.some(({ target }) => lacksVip(target, request))
+  const mayBeRedirected = unexplained.filter(({ target }) => unread || byReadRules.has(target))
+  const isAnyAbsent = mayBeRedirected.some(({ target }) => lacksVip(target, request))
+  // If this host drops packets for an address that it lacks, no rule redirects a missing VIP.
   const dropped = isAnyAbsent ? await countDropped(probes, deadline) : undefined
   const vips: string[] = []
   const otherPorts: Record<number, number> = {}
-  for (const { target, port, socket, isUsual } of open) {
+  // A declared rule counts as a redirect. Otherwise there is doubt, unless an earlier run has seen this host work without a rule.
+  for (const { target, port, socket, isUsual } of mayBeRedirected) {
     const isAbsent = lacksVip(target, request)
     if (isAbsent && dropped !== undefined) continue
     if (port !== undefined) found.set(target, port === 'same' ? {} : { port })
     else if (!seen.has(nameEntries(target)[isAbsent ? 'address' : 'socket'])) {
       if (isAbsent) vips.push(target.vip ?? '')
       const isOtherPort = socket !== undefined && socket.port !== target.service?.port
-      if (isOtherPort && (isUsual || unread === 'likely' || read.has(target)))
+      if (isOtherPort && (isUsual || unread === 'likely' || byReadRules.has(target)))
         otherPorts[target.service?.port ?? 0] = socket.port
     }
   }
   const isDoubted = vips.length > 0 || Object.keys(otherPorts).length > 0
-  if (unread && (isDoubted || open.some(({ target }) => found.has(target))))
+  if (unread && (isDoubted || mayBeRedirected.some(({ target }) => found.has(target))))
     noteGap('rules that redirect clients', explainUnread(firewall), probes)
   return {
     targets: targets.map(target => (found.has(target) ? { ...target, redirect: found.get(target) } : target)),

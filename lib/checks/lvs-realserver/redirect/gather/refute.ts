@@ -9,8 +9,8 @@ import { readConntrack } from '#shared/kernel/gather.ts'
 import { compareCounters, readCounters } from '../../path/gather/counters.ts'
 
 /**
- * Says whether this host can have a rule that redirects; undefined if it has none. It never shows that a rule serves a VIP.
- * Containers share the modules, but each has its own tracked connections. `socket` is that of the service.
+ * Estimates from conntrack and the kernel modules whether this host has a rule that redirects; undefined if it has none.
+ * Containers share the modules, but each has its own tracked connections. `socket` is that of the service, for a test connection.
  */
 export async function mayHaveNatRules(
   socket: Socket | undefined,
@@ -21,7 +21,7 @@ export async function mayHaveNatRules(
   const modules = await readModules(probes)
   const isUsed = (...names: readonly string[]): boolean => names.some(name => (modules?.get(name) ?? 0) > 0)
   if (isUsed('xt_REDIRECT', 'nft_redir')) return 'likely'
-  // Docker and Kubernetes use DNAT too.
+  // DNAT only makes it `possible`, because Docker and Kubernetes use it too. So does a kernel without modules to count.
   const isBuiltIn = modules?.has('nf_conntrack') !== true
   return isBuiltIn || isUsed('xt_nat', 'nft_nat') ? 'possible' : undefined
 }
@@ -44,7 +44,7 @@ async function tracksConnections(
 
 const counters: readonly string[] = ['InAddrErrors', 'Ip6InAddrErrors', 'PassiveOpens']
 /**
- * The schedule for snapshots of the drop counters.
+ * The schedule for reading the drop counters: at most 5 times, or 3 times if nothing is dropped.
  * A client without a response repeats its first packet after one second, and after two more.
  */
 const dropSampling = { intervalMs: 1_000, withoutLoss: 3, most: 5, reserveMs: 3_000 } as const
@@ -65,7 +65,7 @@ export async function countDropped(probes: Probes, deadline: Deadline): Promise<
   ) {
     await pause(dropSampling.intervalMs, deadline)
     const rises = compareCounters(first, await readCounters(probes, counters))
-    // A rule does not redirect late packets of closed connections, so a busy host always drops some.
+    // A rule does not redirect late packets of closed connections. So the drops must exceed half of the new connections.
     if (sum(rises) > Math.max(1, (rises.PassiveOpens ?? 0) / 2)) return sum(rises)
     if (reading >= dropSampling.withoutLoss && sum(rises) === 0) break
   }
