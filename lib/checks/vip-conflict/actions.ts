@@ -1,3 +1,5 @@
+/** The next steps that several findings of check_vip_conflict suggest. `elsewhere` marks a step for another host. */
+
 import { type Action, elsewhere, inspect } from '@lvs/host/findings'
 import { quoteWord } from '@lvs/plugin/text'
 

@@ -11,7 +11,7 @@ export interface ConflictFacts {
   readonly vips: readonly VipFacts[]
   /** VIPs outside the networks of this director for which no host on its link has responded. They are not in `vips`. */
   readonly routed?: readonly RoutedVip[]
-  /** The instances of --config, if none of them has a VIP. */
+  /** The names of the instances of --config, if none of them has a VIP. */
   readonly withoutVips?: readonly string[]
   /** On a director without VRRP: its VIPs that are not on an interface in their network. They are not in `vips`. */
   readonly withoutVrrp?: readonly string[]
@@ -95,6 +95,7 @@ export interface InstanceFacts {
   /** Seconds between two adverts. */
   readonly interval: number
   readonly unicast: boolean
+  /** The multicast address of its adverts. */
   readonly group: string | undefined
   /** The VIPs that its adverts contain. */
   readonly vips: readonly string[]

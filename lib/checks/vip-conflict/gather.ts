@@ -17,7 +17,10 @@ import { searchLinks } from './requests/gather/other-subnet.ts'
 import { findPlace, findRouted, sortOwnVips } from './requests/gather/place.ts'
 import { probeVipOwners } from './requests/gather/probe-vip.ts'
 
-/** Finds out which hosts hold each VIP. */
+/**
+ * Finds out which hosts hold each VIP: it chooses the VIPs and their interfaces, sends ARP or NDP requests, and names the hosts
+ * that reply. `isOwn` means that the configuration is that of this host, not a copy.
+ */
 export async function gatherConflict(
   options: ConflictOptions,
   probes: Probes,
@@ -27,6 +30,7 @@ export async function gatherConflict(
   const files = await readConfigFiles(options, probes, deadline)
   if (!files.ok) return { ...nothing, problem: files }
   const { model, peer, peerProblem, otherClusters, instances, isOwn, namespace } = files.value
+  // A director without VRRP takes its VIPs from its virtual servers, and only probes those that it announces by ARP.
   const listed = isOwn && model !== undefined ? listVipsWithoutVrrp(model) : undefined
   const own = files.value.isOfTable ? (listed ?? []) : listed
   const sorted = own && (await sortOwnVips(selectFamily(own, options), probes, deadline))
@@ -35,7 +39,7 @@ export async function gatherConflict(
   const vips = fitIntoTime(wanted, instances, options, probes)
   const withoutVrrp = sorted?.value.others.filter(vip => !wanted.includes(vip))
   if (vips.length === 0 && withoutVrrp !== undefined) return { ...nothing, withoutVrrp }
-  // A script moves the addresses.
+  // Instances without any VIP are no error: a notify script may move the addresses.
   if (
     vips.length === 0 &&
     model?.instances.length &&
@@ -58,6 +62,7 @@ export async function gatherConflict(
     place: await findPlace(vip, beforeRequests),
   }))
   const unreachable = all.flatMap(({ vip, place }) => (!place.ok && place.kind === 'unreachable' ? vip : []))
+  // VIPs outside the networks of this director get one request: either a host on the link replies, or they count as routed.
   const outside =
     isOwn && options.interface === undefined && interfaces.ok
       ? findRouted(unreachable, instances, interfaces.value)

@@ -20,7 +20,7 @@ export function judgeConflict(facts: ConflictFacts, options: ConflictOptions): F
 }
 
 /**
- * Returns a gap if this host has a VIP on a loopback, because a real server does not receive its own ARP replies.
+ * Returns a gap ("not checked") if this host has a VIP on a loopback: it cannot receive its own ARP replies, which may be wrong.
  * On a director with the VIP on lo, other checks cover them.
  */
 function listOwnArpGaps(facts: ConflictFacts): Gap[] | undefined {

@@ -91,8 +91,8 @@ const listOtherDirectors = ({ hosts }: ConflictFacts): HostFacts[] =>
   hosts.filter(({ role, isThisHost }) => role === 'director' && !isThisHost)
 
 /**
- * True if the check knows directors besides this host on this interface, among them all those of --director.
- * A director has another MAC in each network.
+ * True if the check knows directors besides this host on this interface, among them all those of --director (`isGiven`).
+ * A director has another MAC in each network. Without `seenOn`, it counts as known on every interface.
  */
 export function knowsDirectors(facts: ConflictFacts, device: string): boolean {
   const others = listOtherDirectors(facts)

@@ -140,6 +140,7 @@ function lacksFamily(options: ConflictOptions, family: 4 | 6): boolean {
   return (chosenFamily(options) ?? family) !== family
 }
 
+/** The options that have no effect in some calls. */
 export const conflictIdle: readonly IneffectiveOptions<ConflictOptions>[] = [
   { options: families, when: 'without --config', applies: options => !hasOwnVips(options) },
   { options: ['arping'], when: 'without an IPv4 VIP', applies: options => lacksFamily(options, 4) },

@@ -26,7 +26,10 @@ export function planRound(vips: number, count: number, timeout: number): { enoug
 /** Seconds that a run with --config needs before its first request and after its last one. */
 const reserve = 2
 
-/** The number of VIPs of keepalived.conf that a run probes. Each wave gets a second to start its programs. */
+/**
+ * The number of VIPs of keepalived.conf that fit into the timeout, with `count` requests each.
+ * They are probed in waves of `maxParallelVips`, and each wave gets a second to start its programs.
+ */
 export function countVipsWithin(timeout: number, count: number): number {
   return maxParallelVips * Math.max(1, Math.floor((timeout - reserve) / (count + 1)))
 }

@@ -41,6 +41,7 @@ export function toProbedVip(
   // A director can respond with two of its MACs.
   const owners = groupAlike(all, ({ kind, name }) => `${kind} ${name}`).map(([first]) => first)
   const own = instanceOf(vip.vip, facts.instances)?.vrid
+  // The prefix of the virtual MAC addresses of VRRP for this address family.
   const ofFamily = vip.family === 4 ? '00:00:5e:00:01:' : '00:00:5e:00:02:'
   /** Sort key: the virtual router of the VIP comes first, and the order does not depend on the timing of the responses. */
   const rank = ({ vrid, mac, name }: MacOwner) =>

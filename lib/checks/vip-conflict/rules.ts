@@ -1,3 +1,5 @@
+/** Joins the rule tables of check_vip_conflict. A rule is a problem that the check can report, with a stable id. */
+
 import type { Rules, Values } from '@lvs/host/findings'
 import type { Failure } from '@lvs/host/probes'
 import { type FindingOf, makeReporter } from '#core/finding.ts'

@@ -1,3 +1,5 @@
+/** Judges the VRRP adverts that --listen has captured, and the VRIDs of --neighbour: two MASTERs, shared VRIDs, and silence. */
+
 import {
   type Action,
   elsewhere,
@@ -163,6 +165,7 @@ function judgeSilence(
   const about = { vips: silent.map(({ vip }) => vip) }
   const names = nameVips(about.vips)
   const interval = Math.max(...silent.map(({ vip }) => instanceOf(vip, facts.instances)?.interval ?? 1))
+  // Silence only counts after three advert intervals and one second.
   const needed = Math.ceil(3 * interval + 1)
   const values = { interface: device, listened: seconds, interval }
   if (seconds < needed) {
@@ -189,6 +192,7 @@ function isAdvertised(
   const instance = instanceOf(vip, instances)
   const isUnicast = instance?.unicast ?? (instances.length > 0 && instances.every(({ unicast }) => unicast))
   if (isUnicast) return true
+  // Priority 0 is the last advert of a MASTER that resigns.
   const masters = senders.filter(({ priority }) => priority > 0)
   if (instance !== undefined && instance.vips.length > 0)
     return masters.some(({ addresses }) => instance.vips.some(vip => addresses.includes(vip)))
@@ -238,8 +242,8 @@ function adviseVrid(device: string): Action[] {
 }
 
 /**
- * True if both hosts send at the same time: each sent two adverts after the other had begun.
- * A single one may have crossed the first advert of a new MASTER.
+ * True if both hosts send at the same time: each sent two adverts after the other had begun. A single one may have crossed the
+ * first advert of a new MASTER. `places` are the positions of a sender's adverts among all that were captured.
  */
 export function sendAtOnce(one: AdvertSender, other: AdvertSender): boolean {
   const after = (sender: AdvertSender, begin: number) => sender.places.filter(place => place > begin).length

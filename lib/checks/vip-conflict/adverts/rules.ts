@@ -1,6 +1,9 @@
 import type { Rules } from '@lvs/host/findings'
 import { majorRisk, minorRisk } from '#core/rule-defaults.ts'
 
+// Fields of a rule. `shows`: the component whose failure it reports. `breaks`: the components that fail because of it.
+// `explains`: the rules that it causes.
+
 /** VRRP adverts and their VRIDs. */
 export const advertRules = {
   'vrid-twice': {

@@ -52,10 +52,10 @@ export async function findKnownHosts(
   const directors = known.filter(({ role }) => role === 'director')
   const [located, hasPinged] = await Promise.all([
     Promise.all(known.map(host => locateDirector(host, places, context))),
-    findMacs(directors, context.neighbours, context),
+    pingToLearnMacs(directors, context.neighbours, context),
   ])
   if (!hasPinged) return located
-  // In a split brain, the second round may leave no time to read the table again.
+  // The table is read right after the pings: in a split brain, the second round of requests may leave no time for it.
   const table = valueIfOk(await readNeighbours(context.probes, context.deadline)) ?? []
   return located.map(host => ({
     ...host,
@@ -164,8 +164,8 @@ function listKnownHosts(
   return [...named, ...distinct.filter(({ address }) => !taken.has(address))]
 }
 
-/** Pings the other hosts that are missing from the neighbour table, so that the kernel finds out their MACs. */
-async function findMacs(
+/** Pings the other hosts that the neighbour table lacks, so that the kernel learns their MACs. True if it sent a ping. */
+async function pingToLearnMacs(
   known: readonly KnownHost[],
   table: readonly Neighbour[],
   { probes, deadline, interfaces }: RequestContext,
@@ -205,7 +205,7 @@ export async function identifyHosts(
   const hasStranger = (): boolean => !seen.isSubsetOf(new Set(listDirectors().flatMap(({ macs }) => macs)))
   if (hasStranger() || listDirectors().some(({ macs }) => macs.length === 0)) await readAgain()
   const servers = known.filter(({ role }) => role === 'realserver')
-  if (hasStranger() && (await findMacs(servers, table, context))) await readAgain()
+  if (hasStranger() && (await pingToLearnMacs(servers, table, context))) await readAgain()
   const asked = new Set(vips.map(({ vip }) => vip))
   return {
     hosts: hosts.filter(({ role, macs }) => role === 'director' || macs.some(mac => seen.has(mac))),

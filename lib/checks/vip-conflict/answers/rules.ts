@@ -1,6 +1,9 @@
 import { declareValues, type Rules } from '@lvs/host/findings'
 import { inferredOutage, minorRisk, unknownRuleDefaults } from '#core/rule-defaults.ts'
 
+// Fields of a rule. `shows`: the component whose failure it reports. `breaks`: the components that fail because of it.
+// `explains`: the rules that it causes. `blames`: the kinds of host settings behind it.
+
 interface DuplicateValues {
   readonly address?: string
   readonly interface?: string

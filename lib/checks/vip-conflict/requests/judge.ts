@@ -19,11 +19,12 @@ export function judgeUnprobedVip(vip: VipFacts, facts: ConflictFacts, names: str
   const more = {
     about: isDown ? { interfaces: [vip.place.value.interface] } : undefined,
     values: { failure: kind, entry: mac ?? (state === 'FAILED' ? state : undefined) },
-    // A line for sudoers contains the VIP: that of the first one is enough.
+    // The hint may contain this VIP, as in a line for sudoers. VIPs that share a finding only show the hint of the first one.
     actions: hint,
   }
   return [
     ...judgeEntry(vip, facts, names),
+    // `isExcused`: the setup of this host could not get the program, and has already said so.
     rule === 'no-program' && vip.isExcused
       ? report(rule, phrase, {
           ...more,
@@ -38,6 +39,7 @@ export const rulesOfPrograms: Readonly<Partial<Record<FailureKind, ConflictRule>
   missing: 'no-program',
 }
 
+/** Returns the rule and the failure that explain why a VIP was not probed; undefined if it was. */
 export function findReason({ place, problem }: VipFacts): [ConflictRule, Failure] | undefined {
   if (!place.ok) return [place.kind === 'unreachable' ? 'off-link' : 'cannot-ask', place]
   const { interface: name, running } = place.value

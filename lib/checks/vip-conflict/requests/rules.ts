@@ -1,7 +1,9 @@
 import type { Rules } from '@lvs/host/findings'
 import { unknownRuleDefaults } from '#core/rule-defaults.ts'
 
-/** The name of a case that a judge selects. */
+// Fields of a rule. `shows`: the component whose failure it reports. `breaks`: the components that fail because of it.
+
+/** A key of `cases` in a rule. A judge passes it to `report`, and the finding gets the state of that case. */
 export const ifPackageUnavailable = 'if the package of the program was not available during the installation'
 
 /** The rules for a check that cannot find out which hosts hold a VIP. */

@@ -24,7 +24,10 @@ import type { ProbedVip } from '../../probed-vip.ts'
 import { report } from '../../rules.ts'
 import { judgeDirectors, judgeHeldHere } from './directors.ts'
 
-/** Reports what is wrong with the replies for a VIP. Returns nothing if one director alone responds. */
+/**
+ * Reports what is wrong with the ARP or NDP replies for a VIP. Returns nothing if one director alone responds.
+ * `owners` are the hosts that replied. `round.gap` says why replies may be missing.
+ */
 export function judgeAnswers(asked: ProbedVip): Finding[] {
   const findings = judgeOwners(asked)
   return findings.length > 0 || asked.round.gap === undefined ? findings : [explainGap(asked)]
@@ -85,15 +88,17 @@ function judgeRealServers({ vip, place, owners, facts, options, names }: ProbedV
   const servers = owners.filter(isRealServer)
   const [server] = servers
   if (server === undefined) return []
-  // A director may be a real server too. With multicast adverts, keepalived.conf does not show that.
-  // A keepalived that runs here would take the VIP if no other director had it.
+  // A real server that answers alone may be a director too: with multicast adverts, keepalived.conf does not show that.
+  // If keepalived runs here, it must be one, because this host would take the VIP if no other director had it.
   const isNamed = options.realserver.some(({ name }) => name === server.name)
   if (owners.length === 1 && !isNamed && !knowsDirectors(facts, place.interface))
     return facts.isDirector && !facts.isStopped
       ? []
       : [explainUnknown(server, names, 'it is also a director, whose MAC is')]
-  const isNotified = facts.hosts.some(({ role }) => role === 'director')
-  const both = isNotified ? [] : [fix(`If this host is also a director, use --director NAME=${server.mac}`)]
+  const knowsAnyDirector = facts.hosts.some(({ role }) => role === 'director')
+  const both = knowsAnyDirector
+    ? []
+    : [fix(`If this host is also a director, use --director NAME=${server.mac}`)]
   return [
     report('realserver-answers', describeWrong(names, servers, owners), {
       about: aboutRealServers(servers),

@@ -29,7 +29,10 @@ import type { ConflictOptions } from '../../options.ts'
 import type { ProbedVip } from '../../probed-vip.ts'
 import { report } from '../../rules.ts'
 
-/** Checks that exactly one director responds, and that it is the one of --owner. */
+/**
+ * Checks that exactly one director responds, and that it is the one of --owner.
+ * `foreign` owners are virtual routers of other VIPs. They have their own finding.
+ */
 export function judgeDirectors(asked: ProbedVip): Finding[] {
   const { place, round, owners, foreign, facts, names } = asked
   const rightful = owners.filter(owner => isDirector(owner) && !foreign.includes(owner))
@@ -122,7 +125,8 @@ function explainDuplicate(others: readonly MacOwner[], { vip, place, facts, name
   const isServer = others.some(isRealServer)
   const [other] = others
   const roles = facts.hosts.flatMap(({ role, isThisHost }) => (isThisHost ? role : []))
-  // A host never receives its own replies.
+  // On a real server, one director may rightly reply. Whether this host replies too is unknown: it never receives its own
+  // replies.
   if (roles.join() === 'realserver' && others.length === 1 && others.every(isDirector)) {
     const text = say`${listOwners(others)} answers for ${names}, and this real server does too unless arptables prevents it`
     return report('duplicate-on-holder', text, {
@@ -133,7 +137,7 @@ function explainDuplicate(others: readonly MacOwner[], { vip, place, facts, name
   }
   const guesses = uniq(others.flatMap(owner => guessDirectors(owner, facts, device)))
   const guess = guesses.length === 0 ? '' : `, perhaps ${guesses.slice(0, 3).join(' or ')},`
-  // A director stands before the VIPs, and outside of brackets: a long first line loses its brackets, and then its end.
+  // A long first line loses its parentheses, and then its end. So the other host is named early, and outside of parentheses.
   const hosts = others.map(owner =>
     owner.kind === 'unknown' && owner.address !== undefined
       ? { ...owner, shown: say`unknown host ${hostAt(owner.address)} (${owner.mac})` }

@@ -88,7 +88,7 @@ async function readOwn(
 ): Promise<Outcome<OwnModel>> {
   const isUsual = config === defaultConfigs[0]
   const named = await locateConfig({ config, configId }, probes)
-  // In a container, the usual path may name another file than on the host.
+  // If no keepalived runs with the default path of the host, one in a container (`root`) may have its own file at that path.
   const found =
     isUsual && named.ok && named.value.running === undefined
       ? await locateConfig({ configId }, probes)
@@ -104,7 +104,7 @@ async function readOwn(
       deadline,
       located.value.programs,
     )
-    // keepalived may be stopped for planned work.
+    // The default file is also this host's own if keepalived is only installed: it may be stopped for planned work.
     const isOwn =
       other === undefined &&
       (running !== undefined || (isUsual && (await probes.findProgram('keepalived')).ok))

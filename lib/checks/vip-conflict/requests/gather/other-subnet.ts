@@ -19,8 +19,8 @@ interface LinkedVip {
 }
 
 /**
- * Sends one request for each VIP, on the interface that keepalived.conf gives it.
- * `total` is the number of all VIPs, for which time must remain afterwards.
+ * Sends one request for each VIP, on the interface that keepalived.conf gives it. Returns the VIPs that belong to that link
+ * (`onLink`), and the rest (`routed`). `total` is the number of all VIPs, for which time must remain afterwards.
  */
 export async function searchLinks(
   outside: readonly RoutedVip[],
@@ -64,7 +64,7 @@ async function searchLink(
   const { instances, interfaces, probes, deadline } = context
   const instance = instanceOf(vip, instances)
   const device: string | undefined = instance?.devices?.[vip] ?? instance?.interface
-  // No client sends ARP requests for a VIP on lo, so it does not matter who would reply.
+  // A VIP of this list that this host has is on an interface without ARP, such as lo. So it does not matter who would reply.
   if (held || device === undefined || !interfaces.ok) return routed
   const route = await readRoute(vip, probes, deadline)
   const place = choosePlace(vip, device, undefined, interfaces.value, route)

@@ -35,10 +35,10 @@ export async function probeVipOwners(
   if (!place.ok || !place.value.running) return facts
   const { interface: device, held, onLoopback } = place.value
   const oldEntry = findNeighbourEntry(context.neighbours, vip, device)
-  const glanced = mayUseQuickRound(total, context)
+  const quickResult = mayUseQuickRound(total, context)
     ? await beginWithQuickRound(vip, place.value, context)
     : undefined
-  if (glanced !== undefined) return { ...facts, oldEntry, ...glanced }
+  if (quickResult !== undefined) return { ...facts, oldEntry, ...quickResult }
   const began = context.deadline.elapsed()
   const first = await sendRequests(vip, place.value, context)
   if (!first.ok) {
@@ -48,6 +48,7 @@ export async function probeVipOwners(
   }
   const hasTime = remaining(context.deadline) >= secondsOf(context.options.count) * 1000
   if (isClear(first.value, place.value) || !hasTime) return { ...facts, oldEntry, rounds: [first.value] }
+  // `first-answer`: this arping has ended at the first reply, so the round was shorter than usual.
   if (first.value.gap === 'first-answer') await waitForFailover(began, context)
   return { ...facts, oldEntry, ...(await askAgain(vip, place.value, first.value, context)) }
 }
@@ -64,6 +65,7 @@ function waitForFailover(began: number, { options, deadline }: RequestContext): 
  */
 const maxQuickRoundVips = 32
 
+/** True if the requests may be sent all at once. That is for a check that is one of many in a run (`isHurried`). */
 function mayUseQuickRound(total: number, { options, deadline }: RequestContext): boolean {
   const hasTime = remaining(deadline) >= 2 * secondsOf(usualCount) * 1000
   return deadline.isHurried === true && options.count === usualCount && total <= maxQuickRoundVips && hasTime
@@ -85,13 +87,13 @@ async function beginWithQuickRound(
         ? await probeArpQuickly(arping.value, request, probes, deadline)
         : undefined
   if (first === undefined) return undefined
-  // Two hosts may share a virtual MAC.
+  // More replies than requests are unclear too: two hosts may share a virtual MAC.
   if (isClear(first, place) && first.replies <= request.count)
     return { place: success(place), rounds: [first] }
   // Two MASTERs hear each other within one advert. A BACKUP takes over after 3.6 intervals, so before the second round ends.
   const { interval = 1 } = instanceOf(vip, instances) ?? {}
-  const settling = interval > 1 ? 1000 * usualCount : 1_500
-  await pause(Math.max(0, began + settling - deadline.elapsed()), deadline)
+  const settleMs = interval > 1 ? 1000 * usualCount : 1_500
+  await pause(Math.max(0, began + settleMs - deadline.elapsed()), deadline)
   return askAgain(vip, place, first, context)
 }
 
@@ -131,7 +133,7 @@ async function findPlaceAgain(
 }
 
 /** The seconds to wait for the ping. The kernel itself gives up after three. */
-const maxWait = 4
+const maxPingSeconds = 4
 
 /** Pings the VIP, so that the kernel resolves it, and reads its neighbour entry. */
 async function askKernel(
@@ -139,13 +141,16 @@ async function askKernel(
   device: string,
   { probes, deadline }: RequestContext,
 ): Promise<VipFacts['byKernel']> {
-  const reply = await probes.ping(singlePing(target, maxWait), deadline)
+  const reply = await probes.ping(singlePing(target, maxPingSeconds), deadline)
   const table = await readNeighbours(probes, deadline)
   const entry = table.ok ? findNeighbourEntry(table.value, target, device) : undefined
   return { answered: reply.ok && reply.value.received > 0, entry }
 }
 
-/** Builds the request for arping. It must not be sent from a VIP, because that would move the clients of that VIP to this host. */
+/**
+ * Builds the request for arping. It must not be sent from a VIP, because that would move the clients of that VIP to this host.
+ * `quiet` sends from 0.0.0.0 instead.
+ */
 function makeRequest(vip: string, place: VipPlace, context: RequestContext): ArpingRequest {
   return {
     address: vip,
@@ -169,7 +174,7 @@ function findSender(
   return instanceOf(sender, instances) === undefined ? sender : undefined
 }
 
-/** Sends one round of requests for a VIP. */
+/** Sends one round of requests for a VIP. If arping ends at the first reply, it may retry from an address of this host. */
 export async function sendRequests(
   vip: string,
   place: VipPlace,
