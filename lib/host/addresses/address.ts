@@ -11,6 +11,7 @@ export interface Address {
  * V8 would need half a millisecond to compile a regular expression for them.
  */
 function isDotted(text: string): boolean {
+  // `value` is -1 before the first digit of a number. A digit after the value 0 means a leading zero.
   let [dots, value] = [0, -1]
   for (let at = 0; at < text.length; at++) {
     const digit = text.charCodeAt(at) - 48
@@ -52,7 +53,7 @@ export function formatIpv6(groups: readonly number[]): string {
   return shortenIpv6(groups.map(group => group.toString(16)).join(':')) ?? ''
 }
 
-/** Returns the shortest form of an IPv6 address, or undefined. Node.js has loaded its parser for URLs before each start. */
+/** Returns the shortest form of an IPv6 address, or undefined. It uses the URL parser, which Node.js has loaded anyway. */
 function shortenIpv6(text: string): string | undefined {
   return /^[\da-f:.]+$/i.test(text) ? URL.parse(`http://[${text}]`)?.hostname.slice(1, -1) : undefined
 }

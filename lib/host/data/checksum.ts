@@ -5,7 +5,7 @@ export function checksum(text: string): number {
   return ~sum >>> 0
 }
 
-/** The CRC table, filled on demand. A busy log has thousands of paths, but a quick start must not fill the whole table. */
+/** The CRC table, filled on demand: many texts need it for speed, but a check with few must not pay for all 256 entries. */
 const remainders = new Int32Array(256)
 
 function divideByte(byte: number): number {

@@ -1,3 +1,5 @@
+/** Reads the JSON output of programs such as ip and nft without trusting its types. */
+
 import { parseAddress } from '#addresses/address.ts'
 
 /** An object in the JSON output of a program. Each field is checked when it is read. */

@@ -4,11 +4,11 @@ const MB = 1_000_000
 export const limits = {
   /** Bytes of the routes of one family. A router of the Internet has more, but few of them concern this host. */
   routes: 5 * MB,
-  /** The firewall rules that one packet passes. Chains that lead to each other many times would take too long. */
+  /** The firewall rules that the simulation of one packet may evaluate. Chains that call each other often would take too long. */
   metRules: 100_000,
   /** Services whose packets the check follows. A short line of keepalived.conf may contain thousands of addresses. */
   followedServices: 2_000,
-  /** The log of keepalived: the lines of one call of journalctl, which fit into its output; the calls; the bytes at the end of its files. */
+  /** The log of keepalived: the lines per call of journalctl, the number of calls, and the bytes at the end of its files. */
   journalLines: 2_000,
   journalCalls: 10,
   logFiles: 16 * 2 ** 20,

@@ -11,7 +11,7 @@ const before = 40
 /**
  * Renders the line of a mark and, below it, carets under the marked text. Cuts a long line around the mark. Returns
  * nothing for an empty line.
- * @param line without its end, as bytes; so is the mark
+ * @param line one character for each byte, without the line break. The column (from 1) and the length of the mark count bytes.
  */
 export function renderSnippet(line: string, mark: Pick<LineMark, 'column' | 'length'>): readonly string[] {
   const start = Math.min(Math.max(0, mark.column - 1), line.length)

@@ -7,7 +7,7 @@ const settledMs = 2_000
 
 /** Records the state of files, to find out later whether they have changed. */
 export class FileChangeTracker {
-  /** False if a file had changed just before it was recorded, so that a further change may go unnoticed. */
+  /** True while all recorded files are older than `settledMs`. Otherwise `areUnchanged` may miss a further change. */
   areOld = true
   #stamps = new Map<string, string>()
 

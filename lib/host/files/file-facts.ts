@@ -57,6 +57,7 @@ const maxLinks = 40
 export function describeFile(path: string): Outcome<FileFacts> {
   const absolute = resolve(path)
   try {
+    // `root` is /proc/PID/root for a file of a container, and '' for a file of the host.
     const { root, inner } = splitRoot(path)
     const about = statSync(resolveForSyscall(root === '' ? absolute : path))
     const { direct, target, places } = root === '' ? traceOnHost(absolute) : traceInRoot(root, inner)
@@ -85,10 +86,11 @@ export function describeFile(path: string): Outcome<FileFacts> {
   }
 }
 
+/** A resolved path. `direct` has no links in its directories, and `target` has none at all. */
 interface Trace {
   readonly direct: string
   readonly target: string
-  /** The file and the directories in its path, by their names for the process. */
+  /** The status of the file and of each directory in its path. In a container, the keys are the paths inside it. */
   readonly places: ReadonlyMap<string, Stats>
 }
 

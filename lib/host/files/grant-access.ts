@@ -17,8 +17,8 @@ export function advisePermissions(): Hint {
 }
 
 /**
- * Returns the words that repair a file for the first line, because Nagios sends no other. Undefined unless NRPE runs the check.
- * Nagios removes some characters of the shell from that line, so a command with them stays in the hint.
+ * Returns `run "COMMAND" as root` for the first line of the output, because Nagios sends no other. Only set under NRPE.
+ * Nagios removes ', $ and & from that line. So `lvs-checks permissions --no-door` replaces a command that has them.
  */
 export function adviseInFirstLine(command: string): string | undefined {
   if (process.env.NRPE_PROGRAMVERSION === undefined) return undefined
@@ -31,8 +31,8 @@ export function isAgent(): boolean {
 }
 
 /**
- * Returns the hint to run `lvs-checks permissions`, and for an agent also the direct grant.
- * Only the monitoring host knows the options of calls by ssh, so that command may miss this file.
+ * Returns the hint to run `lvs-checks permissions`. An agent adds `grant`, the action that opens this one file, because
+ * `lvs-checks permissions` may miss the file: only the monitoring host knows the options of calls by ssh.
  */
 export function adviseForFile([grant]: Hint): Hint {
   return [...advisePermissions(), ...(grant === undefined || !isAgent() ? [] : [orElse(grant)])]

@@ -41,7 +41,7 @@ export function explainForeignLink(path: string): Failure {
 
 /**
  * Resolves the links in a path. Returns undefined if a user other than root may have made one of them.
- * Throws the errors of a system call.
+ * `belongsToRoot` is true if only root can change the directories on the way. Throws the errors of a system call.
  */
 export function followLinksOfRoot(
   path: string,

@@ -58,6 +58,7 @@ export function listMounted(root: string): string[] {
 interface ResolvedRootPath {
   /** Without links, as the process sees it. */
   readonly inner: string
+  /** The path by which this process can open the same file. */
   readonly outer: string
   /** The file and the directories in its path, as far as this user can see them. Maps `inner` paths to `outer` paths. */
   readonly places: ReadonlyMap<string, string>
@@ -65,6 +66,7 @@ interface ResolvedRootPath {
 
 const maxLinks = 40
 
+/** Resolves the links of a path inside `root`. A user who may not enter it reaches only the files mounted from the host. */
 export function followInRoot(root: string, path: string, end: End = 'target'): ResolvedRootPath {
   const isOpen = mayEnter(root)
   const locate = (inner: string) => (isOpen ? root + inner : findPathOnHost(root, inner))

@@ -9,7 +9,7 @@ export interface Action extends PluginAction {
   readonly isSelfEvident?: true
   /** Set if the text names the host. Other actions are for the host that the problem is on. */
   readonly isElsewhere?: true
-  /** Set if the action compares the files of the directors, which `lvs-checks status` may have done already. */
+  /** Set if the action compares keepalived.conf of the directors, which `lvs-checks status` may have done already. */
   readonly isComparison?: true
   /** Set for `rollOut`: the order in which the directors get an earlier fix. */
   readonly isRollout?: true
@@ -20,8 +20,8 @@ export interface Action extends PluginAction {
   /** The steps that make this fix survive a reboot. addLastingSteps() lists them after all other actions. */
   readonly [lasting]?: Hint
   /**
-   * The steps from which fit-hints.ts writes the command for a container or another unit.
-   * If there is no such command, a description follows `lead`.
+   * The steps from which fit-hints.ts rewrites the command if keepalived runs in a container or another unit.
+   * If no command exists there, the text becomes `lead` and a description of the steps. `text` has no warning yet.
    */
   readonly [intent]?: { readonly steps: Steps; readonly lead: string; readonly text: string }
 }
@@ -63,18 +63,21 @@ export function disruptiveStep(usual: string, cutsOff: string): DisruptiveStep {
   return { usual, cutsOff: [cutsOff] }
 }
 
-const control = (wants: SystemctlVerb): DaemonStep => ({ wants, usual: `systemctl ${wants} keepalived` })
+const systemctlStep = (wants: SystemctlVerb): DaemonStep => ({
+  wants,
+  usual: `systemctl ${wants} keepalived`,
+})
 
 /** The commands about keepalived. */
 export const daemon = {
-  start: control('start'),
-  stop: { ...control('stop'), cutsOff: ['the director until another one takes over'] },
-  restart: { ...control('restart'), cutsOff: ['the director for a moment'] },
+  start: systemctlStep('start'),
+  stop: { ...systemctlStep('stop'), cutsOff: ['the director until another one takes over'] },
+  restart: { ...systemctlStep('restart'), cutsOff: ['the director for a moment'] },
   /** Stops or restarts without a warning, for a step whose context already shows what clients notice. */
-  planned: (verb: 'stop' | 'restart'): DaemonStep => control(verb),
-  reload: control('reload'),
-  status: control('status'),
-  cat: control('cat'),
+  planned: (verb: 'stop' | 'restart'): DaemonStep => systemctlStep(verb),
+  reload: systemctlStep('reload'),
+  status: systemctlStep('status'),
+  cat: systemctlStep('cat'),
   log(limits: string, pattern?: string): DaemonStep {
     const options = [pattern && `-g ${pattern}`, limits].filter(Boolean).join(' ')
     return { wants: 'log', options, usual: `journalctl -u keepalived ${options}` }
@@ -94,6 +97,7 @@ export function fix(text: string, command?: Command, lead = `${text}: `): Action
   const steps = [command].flat()
   const usual = steps.map(step => (typeof step === 'string' ? step : step.usual))
   const action: Action = { kind: 'fix', text: addWarning(text, steps), command: usual.join('; ') }
+  // A single step without `wants` does not concern keepalived, so fit-hints.ts has nothing to rewrite.
   return 'usual' in command && !command.wants ? action : { ...action, [intent]: { steps, lead, text } }
 }
 
@@ -165,21 +169,21 @@ export function addLastingSteps(hint: Hint): Hint {
 
 /** The maximum length of joined commands. A hint must fit into the response of an agent. */
 const maxJoinedLength = 600
-const andAgain = 'echo Run the check again for the rest'
+const rerunNotice = 'echo Run the check again for the rest'
 
 /** Repeats a command for each of these words, which must need no quotes. More than three words make a shell loop. */
 export function repeatFor(words: readonly string[], write: (word: string) => string): string {
   if (words.length <= 3) return words.map(write).join('; ')
   const shown = fit(words)
   const loop = `for each in ${shown.join(' ')}; do ${write('$each')}; done`
-  return shown.length < words.length ? `${loop}; ${andAgain}` : loop
+  return shown.length < words.length ? `${loop}; ${rerunNotice}` : loop
 }
 
 /** Joins commands into one line, without duplicates. One that fails does not stop the others. */
 export function joinCommands(commands: readonly string[]): string {
   const all = [...new Set(commands)]
   const shown = fit(all)
-  return [...shown, ...(shown.length < all.length ? [andAgain] : [])].join('; ')
+  return [...shown, ...(shown.length < all.length ? [rerunNotice] : [])].join('; ')
 }
 
 function fit(parts: readonly string[]): readonly string[] {
@@ -207,7 +211,7 @@ export function mergeHints([first = [], ...others]: readonly Hint[]): Hint {
     const action = same[0]?.action
     if (action === undefined || !isFix(action)) return action ?? []
     const commands = same.flatMap(each => each.action.command ?? [])
-    // fit-hints.ts would write the command again from its intent.
+    // An action with an intent is not merged, because fit-hints.ts would replace the joined command.
     if (action[intent] !== undefined || new Set(commands).size === 1) return action
     return { ...action, command: joinCommands(commands) }
   })

@@ -1,4 +1,4 @@
-/** The kind of a gap behind which a firewall, traffic control or a setting of either may drop packets. */
+/** A gap is a source that a check could not read. One of this kind may drop packets: a firewall, tc, or their settings. */
 export const firewallKind = 'firewall'
 
 /** Returns a gap of the kind `firewallKind`. A prediction does not call a failover to a host with such a gap safe. */

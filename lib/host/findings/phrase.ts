@@ -1,3 +1,5 @@
+/** A phrase is a text with placeholders for hosts and addresses. The cluster tool fills in names that one check does not know. */
+
 import type { Phrase, Placeholder } from '@lvs/plugin/text'
 
 /** Makes a phrase that a check prints as `text`, and that the cluster replaces with a name. */

@@ -13,7 +13,7 @@ export type EvidenceBasis =
   | 'risk' // no client is affected until something else happens, such as a failover
   | 'lint' // a file or a setting has a flaw
 
-/** The position of a problem in the dependency graph of the components. Without this, it lies on whatever it is about. */
+/** The position of a problem in the dependency graph of the components. The cluster model finds causes and effects with it. */
 export interface CausalLinks {
   /**
    * Set for a symptom: the problem shows that this component fails, but not why.
@@ -101,9 +101,9 @@ export interface Rule extends PluginRule, CausalLinks {
   readonly sysctl?: string
   /** For a failover risk: the components whose present faults can lead to it. */
   readonly followsFrom?: readonly ClusterComponent[]
-  /** The connections that lower it to the state of its case `if clients get through anyway`. */
+  /** The connections that contradict a finding, and lower it to the state of the case `if clients get through anyway`. */
   readonly refutedBy?: Refutation
-  /** If it rests on the forwarding method in keepalived.conf, but the IPVS table has another: what its real servers would do. */
+  /** For a rule that assumes the forwarding method of keepalived.conf: what the real servers do if the IPVS table has another. */
   readonly ifOtherMethod?: string
   /** If only ipvsadm can have caused it: what was set by hand, such as `the weight`. */
   readonly setByHand?: string

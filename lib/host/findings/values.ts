@@ -50,7 +50,7 @@ export type ValuesOf<Tables> = Omit<Joined<DeclaredBy<AllRules<Tables>> | AddedV
   readonly reason?: RuleIdOf<Tables>
 }
 
-/** What a judge may write for a rule. `Given` is what it does write, so a wrong key fails also outside a literal. */
+/** The values that a judge may pass for a rule. `Given` is the type it passes, so an undeclared key fails in a variable too. */
 export type ValuesFor<Rule, Given> = [Rule] extends [{ readonly values: object }]
   ? Joined<DeclaredBy<Rule>> & { readonly [Key in Exclude<keyof Given, KeyOf<DeclaredBy<Rule>>>]: never }
   : Values

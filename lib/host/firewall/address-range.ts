@@ -9,13 +9,13 @@ export interface AddressRange {
 
 /** Parses `192.0.2.10`, `192.0.2.0/24`, `192.0.2.0/255.255.255.0` or `192.0.2.1-192.0.2.9`, and the same forms of IPv6. */
 export function readAddressRange(text: string): AddressRange {
-  return text.includes(':') ? spanOf6(text) : spanOf4(text)
+  return text.includes(':') ? readRange6(text) : readRange4(text)
 }
 
-const whole4 = 2 ** 32 - 1
-const whole6 = (1n << 128n) - 1n
+const maxAddress4 = 2 ** 32 - 1
+const maxAddress6 = (1n << 128n) - 1n
 
-function spanOf4(text: string): AddressRange {
+function readRange4(text: string): AddressRange {
   // Most are single addresses, which iptables writes with their length.
   const single = text.endsWith('/32') ? text.slice(0, -3) : text
   if (!/[/-]/.test(single)) return { family: 4, first: toNumber(single), last: toNumber(single) }
@@ -23,7 +23,7 @@ function spanOf4(text: string): AddressRange {
   const [network = '', mask = '32'] = from.split('/')
   const first = toNumber(network)
   if (to !== undefined) return { family: 4, first, last: toNumber(to) }
-  const hosts = mask.includes('.') ? whole4 - toNumber(mask) : 2 ** (32 - Number(mask)) - 1
+  const hosts = mask.includes('.') ? maxAddress4 - toNumber(mask) : 2 ** (32 - Number(mask)) - 1
   return { family: 4, first, last: first + hosts }
 }
 
@@ -41,7 +41,7 @@ function toNumber(address: string): number {
   return sum * 256 + byte
 }
 
-function spanOf6(text: string): AddressRange {
+function readRange6(text: string): AddressRange {
   const [from = '', to] = text.split('-')
   const [network = '', mask = '128'] = from.split('/')
   const addresses = [network, to ?? network, /^\d{1,3}$/.test(mask) ? network : mask]
@@ -49,7 +49,7 @@ function spanOf6(text: string): AddressRange {
   if (!addresses.every(parseAddressWithoutZone)) return { family: 6, first: Number.NaN, last: Number.NaN }
   const first = toBits(network)
   if (to !== undefined) return { family: 6, first, last: toBits(to) }
-  const hosts = mask.includes(':') ? whole6 ^ toBits(mask) : whole6 >> BigInt(mask)
+  const hosts = mask.includes(':') ? maxAddress6 ^ toBits(mask) : maxAddress6 >> BigInt(mask)
   return { family: 6, first, last: first | hosts }
 }
 
@@ -60,7 +60,7 @@ export function contains(outer: AddressRange, inner: AddressRange): boolean {
 
 /** True if the range covers all addresses of its family. */
 export function isWhole({ family, first, last }: AddressRange): boolean {
-  return first === (family === 4 ? 0 : 0n) && last === (family === 4 ? whole4 : whole6)
+  return first === (family === 4 ? 0 : 0n) && last === (family === 4 ? maxAddress4 : maxAddress6)
 }
 
 /** True if the two ranges have an address in common. */

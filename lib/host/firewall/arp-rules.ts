@@ -22,8 +22,8 @@ interface ArpMatch {
 }
 
 /**
- * Converts a match into a rule, if it can keep a VIP quiet.
- * The VIP is the target of the requests that arrive, and the sender of all that leaves.
+ * Converts a match into a rule, if it can suppress ARP for a VIP.
+ * The VIP is the target of incoming requests and the sender of outgoing packets, so other pairs of hook and field give no rule.
  */
 function toRule({ hook, field, addresses, isNegated, operation }: ArpMatch): ArpRule[] {
   if (hook === (field === 'target' ? 'output' : 'input') || hook === 'forward') return []

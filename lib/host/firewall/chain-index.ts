@@ -22,6 +22,7 @@ export class ChainIndex {
   readonly #byPort = new Map<number, IndexedRule[]>()
 
   constructor({ rules }: Chain) {
+    // A rule without text is artificial: it only lets packets skip the chain.
     const accepting = rules.findIndex(
       ({ text, actions }) => text !== '' && actions.some(action => action.do === 'accept'),
     )

@@ -20,7 +20,7 @@ export function describeRule({ conditions, actions }: Omit<FirewallRule, 'text'>
 function describeCondition(condition: Condition): string[] {
   const not = condition.not === true ? '!= ' : ''
   switch (condition.on) {
-    // The address shows it.
+    // The family is left out, because an address shows it.
     case 'family':
       return []
     case 'protocol':
@@ -43,6 +43,7 @@ function describeCondition(condition: Condition): string[] {
     case 'connections':
       return [`ct count ${condition.not ? '' : 'over '}${condition.above}`]
     case 'bytes':
+      // 1 kbit is 125 bytes.
       return [`police rate ${condition.perSecond / 125}kbit`]
     case 'reverse path':
       return [`fib saddr . iif oif ${condition.not ? 'exists' : 'missing'}`]

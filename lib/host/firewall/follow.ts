@@ -12,7 +12,7 @@ export function follow(ruleset: Ruleset, hooks: readonly Hook[], packet: Packet)
   if (!meetsRules(ruleset, hooks, packet)) return undefined
   const { passed, ends, hasGivenUp } = new PacketWalk(ruleset, hooks, packet)
   if (passed.length > 0 || hasGivenUp) return undefined
-  // Without bare acknowledgements, short answers still arrive.
+  // A rule that only drops bare ACKs is no certain stop: short responses have PSH too, and still arrive.
   if (packet.flags?.join() === 'ack' && !follow(ruleset, hooks, { ...packet, flags: ['psh', 'ack'] }))
     return undefined
   const last = ends.at(-1)?.stop
@@ -53,7 +53,7 @@ export function followMark(
   return isCertain && path?.marker !== undefined ? { ...path.marker, mark } : undefined
 }
 
-/** Like `follow`, for the packet of a client whose address no rule names. */
+/** Like `follow`, for a client whose address no rule names. The source 0.0.0.0/0 or ::/0 stands for such a client. */
 export function followUnlisted(
   ruleset: Ruleset,
   hooks: readonly Hook[],

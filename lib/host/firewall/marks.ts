@@ -53,7 +53,7 @@ function findSetters(ruleset: Ruleset, family: 4 | 6, mark: number): readonly Fi
     .getOrInsertComputed(ruleset, () => new Map())
     .getOrInsertComputed(family, () => listMarking(ruleset, family))
     .filter(({ chain, rule }) =>
-      rule.actions.some(action => maySet(action, mark) || isTarget(action, chain, ruleset)),
+      rule.actions.some(action => maySet(action, mark) || isUnknownTarget(action, chain, ruleset)),
     )
     .map(({ rule }) => rule)
 }
@@ -94,6 +94,7 @@ function packetFor(
   }
 }
 
+/** Caches the results of `listMarking`. */
 const marking = new WeakMap<Ruleset, Map<4 | 6, readonly FilterPosition[]>>()
 
 /**
@@ -110,7 +111,7 @@ function listMarking(ruleset: Ruleset, family: 4 | 6): readonly FilterPosition[]
     for (const rule of chain.rules)
       if (
         rule.actions.some(
-          action => action.do === 'mark' || maySet(action, 0) || isTarget(action, chain, ruleset),
+          action => action.do === 'mark' || maySet(action, 0) || isUnknownTarget(action, chain, ruleset),
         )
       )
         found.push({ chain, rule })
@@ -121,7 +122,7 @@ function listMarking(ruleset: Ruleset, family: 4 | 6): readonly FilterPosition[]
  * True if the action is a target that the parser does not know, such as TPROXY.
  * It looks like a jump to an unknown chain, and may set marks.
  */
-function isTarget(action: FirewallAction, { table }: Chain, ruleset: Ruleset): boolean {
+function isUnknownTarget(action: FirewallAction, { table }: Chain, ruleset: Ruleset): boolean {
   return action.do === 'jump' && findChain(ruleset, table, action.chain) === undefined
 }
 

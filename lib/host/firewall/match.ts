@@ -11,13 +11,14 @@ export type Match = 'yes' | 'no' | 'maybe'
 /** A function that decides a condition which the packet leaves open, without regard to its `not`. */
 export type Assume = (condition: Condition, packet: TracedPacket) => Match
 
-/** A packet with its addresses also as numbers, because each rule needs them. */
+/** A packet with `address`, `source` and `outside` also as numbers (`to`, `from`, `except`), because each rule needs them. */
 export interface TracedPacket extends Packet {
   readonly to: AddressRange | undefined
   readonly from: AddressRange | undefined
   readonly except: readonly AddressRange[]
 }
 
+/** The incoming interface of a packet from this host, and the outgoing one of a packet for it. */
 const noInterface = ['']
 
 /**
@@ -90,7 +91,7 @@ function matchValues(condition: Condition, packet: TracedPacket, assume: Assume 
       return answer(condition.ranges.some(([from, to]) => from <= value && value <= to))
     }
     case 'hops':
-      // Neighbour discovery and VRRP demand the highest value.
+      // The TTL is only known for VRRP and neighbour discovery (ICMPv6 types 135 and 136), which demand 255.
       if (packet.protocol !== 'vrrp' && packet.type !== '135' && packet.type !== '136') return 'maybe'
       return answer(condition.ranges.some(([from, to]) => from <= 255 && 255 <= to))
     case 'connections':
@@ -100,8 +101,10 @@ function matchValues(condition: Condition, packet: TracedPacket, assume: Assume 
     case 'bytes':
       return (packet.bytes ?? 0) > condition.perSecond ? 'yes' : 'maybe'
     case 'reverse path':
+      // The condition is "the route back uses another interface". That holds for a packet that has come out of a tunnel.
       return packet.isUnpacked ? 'yes' : 'maybe'
     case 'chance':
+      // `isUnlucky` marks a sample packet that all random rules hit.
       return packet.isUnlucky ? 'yes' : 'maybe'
     case 'mark':
       if (packet.mark === undefined) return 'maybe'
@@ -114,8 +117,10 @@ function matchValues(condition: Condition, packet: TracedPacket, assume: Assume 
     case 'any':
       return anyOf(condition.lists.map(list => matchAll(list, packet, assume)))
     case 'limit':
+      // A limit matches the packets below it. At a higher rate, most packets do not match.
       return packet.rate !== undefined && condition.perSecond <= packet.rate ? 'no' : 'maybe'
     case 'listed':
+      // The sender must be in a list that the check does not read, such as an ipset.
       return packet.isUnlisted ? 'no' : 'maybe'
     case 'unknown':
       return 'maybe'

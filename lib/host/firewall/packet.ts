@@ -38,7 +38,7 @@ export interface Packet {
   readonly bytes?: number
   /** The number of connections that its client has just opened (`own`), and that all clients have together (`all`). */
   readonly connections?: { readonly own: number; readonly all: number }
-  /** Rules that match by chance match this one. */
+  /** Set if each rule that matches at random, such as `-m statistic`, matches this packet. */
   readonly isUnlucky?: true
   /** The sender is in no list that the check does not read, such as an ipset. */
   readonly isUnlisted?: true
@@ -70,7 +70,7 @@ export const betweenDirectors = { states: ['new'], mark: 0, skipsNat: true } as 
 
 /**
  * Returns the states and flags that responses through NAT may have.
- * A response without a tracked connection is invalid if it confirms one, and new otherwise.
+ * `conntrack` says whether netfilter tracks the connections of IPVS. If not, a SYN-ACK is invalid, and other responses are new.
  */
 export function answersThroughNat(
   isTcp: boolean,

@@ -1,3 +1,5 @@
+/** Handles firewall rules that pass packets to a program: NFQUEUE of iptables, and `queue` of nft. */
+
 import type { FirewallAction, Ruleset } from './ruleset.ts'
 
 /** Parses /proc/net/netfilter/nfnetlink_queue: the number of a queue is the first column of its line. */

@@ -140,12 +140,12 @@ export function listSources(
   return [...found]
 }
 
-const friends = new WeakMap<Ruleset, readonly string[]>()
+const allowedSourcesCache = new WeakMap<Ruleset, readonly string[]>()
 const maxAllowedSources = 10
 
-/** Returns the senders that rules name for another reason than a ban. Empty if they are many. */
+/** Returns the source addresses that rules name for another reason than a ban. Empty if they exceed `maxAllowedSources`. */
 export function listAllowedSources(ruleset: Ruleset): readonly string[] {
-  return friends.getOrInsertComputed(ruleset, () => {
+  return allowedSourcesCache.getOrInsertComputed(ruleset, () => {
     const found = new Set<string>()
     listSources(ruleset, (value, isNegated, { actions }) => {
       if (found.size <= maxAllowedSources && (isNegated || !actions.some(action => action.do === 'drop')))

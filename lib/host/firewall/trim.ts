@@ -7,7 +7,7 @@ import { meetsNat, type Packet } from './packet.ts'
 import { type Chain, type Condition, type FirewallRule, listAllowedSources, type Ruleset } from './ruleset.ts'
 
 /** Maximum length of a list of addresses. Longer ones, such as those of banned clients, are shortened. */
-const limit = 50
+const maxListLength = 50
 
 /** Returns the chains that one of these packets may reach, with the rules that may match. The facts contain no others. */
 export function trimRuleset(ruleset: Ruleset, packets: readonly Packet[]): Ruleset {
@@ -33,14 +33,14 @@ class RuleTrimmer {
   readonly #ports: SortedNumbers
   readonly #outside: readonly AddressRange[]
   /** Caches the results for large sets, because many rules may use the same one. */
-  readonly #foreign = new Map<Condition, boolean>()
+  readonly #otherSourcesCache = new Map<Condition, boolean>()
 
-  /** `meeting` are those of the packets that meet these rules. `friends` are senders whose bans matter too. */
-  constructor(packets: readonly Packet[], meeting: readonly Packet[], friends: readonly string[]) {
+  /** `meeting` are those of the packets that reach the chains to trim. Bans of `allowedSources` are kept too. */
+  constructor(packets: readonly Packet[], meeting: readonly Packet[], allowedSources: readonly string[]) {
     const bits = (text: string | undefined) => (text === undefined ? undefined : readAddressRange(text).first)
     this.#addresses = new SortedNumbers(uniq(meeting.map(({ address }) => address)).map(bits))
     this.#sources = new SortedNumbers(
-      [...new Set(packets.map(({ source }) => source)), ...friends].flatMap(each => bits(each) ?? []),
+      [...new Set(packets.map(({ source }) => source)), ...allowedSources].flatMap(each => bits(each) ?? []),
     )
     const hasPort = ({ protocol }: Packet) => ['tcp', 'udp', 'sctp'].includes(protocol)
     this.#ports = new SortedNumbers(meeting.filter(hasPort).map(({ port }) => port))
@@ -51,7 +51,7 @@ class RuleTrimmer {
     // A rule that drops single clients never stops all of them.
     const isBan =
       rule.actions.some(action => action.do === 'drop') &&
-      rule.conditions.some(condition => this.#isForeign(condition))
+      rule.conditions.some(condition => this.#namesOnlyOtherSources(condition))
     if (isBan || !this.#mayMatch(rule.conditions)) return undefined
     const conditions = rule.conditions.map(condition => this.#shorten(condition))
     return conditions.every((condition, at) => condition === rule.conditions[at])
@@ -73,14 +73,17 @@ class RuleTrimmer {
     return this.#addresses.isAnyIn(first, last)
   }
 
-  #isForeign(condition: Condition): boolean {
+  /** True for a condition that lists source addresses, if no packet and no allowed source is among them. */
+  #namesOnlyOtherSources(condition: Condition): boolean {
     if (condition.on !== 'source' || condition.not === true) return false
     const test = () =>
       condition.values.every(value => {
         const span = readAddressRange(value)
         return !isWhole(span) && !this.#sources.isAnyIn(span.first, span.last)
       })
-    return condition.values.length > limit ? this.#foreign.getOrInsertComputed(condition, test) : test()
+    return condition.values.length > maxListLength
+      ? this.#otherSourcesCache.getOrInsertComputed(condition, test)
+      : test()
   }
 
   #shorten(condition: Condition): Condition {
@@ -88,11 +91,12 @@ class RuleTrimmer {
       const lists = condition.lists.filter(list => this.#mayMatch(list))
       return { ...condition, lists }
     }
-    if (condition.on === 'address' && condition.values.length > limit)
+    if (condition.on === 'address' && condition.values.length > maxListLength)
       return { ...condition, values: condition.values.filter(value => this.#isAddressed(value)) }
-    const isList = condition.on === 'source' && condition.values.length > limit && this.#outside.length === 0
+    const isList =
+      condition.on === 'source' && condition.values.length > maxListLength && this.#outside.length === 0
     // None of the packets comes from one of these addresses, so a few of them have the same effect.
-    return isList && this.#isForeign(condition)
+    return isList && this.#namesOnlyOtherSources(condition)
       ? { ...condition, values: condition.values.slice(0, 4) }
       : condition
   }

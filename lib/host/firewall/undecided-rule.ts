@@ -36,27 +36,30 @@ export function findUndecidedRule(
 ): UndecidedRule | undefined {
   if (!meetsRules(ruleset, hooks, packet)) return undefined
   const ordinary = new PacketWalk(ruleset, hooks, packet, unlistedClientAssumptions)
+  // A walk has `lost` if it hit a limit, `ends` for its stops, and `passed` for the paths that get through.
+  // `doubt` of a path is the last rule on it that the check does not understand.
   if (ordinary.lost !== undefined) return ordinary.lost
   if (ordinary.ends.length === 0) return undefined
   const doubtful = ordinary.ends.findLast(({ way: path }) => path.doubt !== undefined)
   const last = ordinary.ends.at(-1)?.stop
-  // The check only tests the target of a redirect that is certain.
+  // An uncertain redirect is undecided, because the check only tests the target of a certain one.
   const isRedirected: boolean = last?.how === 'redirected' && ordinary.passed.length === 0
   if (isRedirected && !follow(ruleset, hooks, packet) && !followUnlisted(ruleset, hooks, packet)) return last
-  if (listPassing(ordinary).length > 0) return doubtful && blame(doubtful.way, doubtful.stop)
+  if (listPassing(ordinary).length > 0) return doubtful && findRuleToBlame(doubtful.way, doubtful.stop)
   const paths = listClients(ruleset, packet).flatMap(client =>
     listPassing(new PacketWalk(ruleset, hooks, client, anyClientAssumptions)),
   )
   if (paths.some(({ doubt }) => doubt === undefined)) return undefined
-  return paths[0] === undefined ? last : blame(paths[0], last)
+  return paths[0] === undefined ? last : findRuleToBlame(paths[0], last)
 }
 
-function blame(
+function findRuleToBlame(
   { doubt, marker, packet }: PacketPath,
   stop: UndecidedRule | undefined,
 ): UndecidedRule | undefined {
-  // The check does not know whether the packet enters the chain. The rule that stops it is more informative.
+  // A rule without text only means that the packet may skip its chain. The rule that stops the packet says more.
   if (doubt?.rule.text === '') return stop
+  // If the rule tests an unknown mark, the rule that has set this mark (`marker`) is to blame.
   const asksForMark = doubt?.rule.conditions.some(({ on }) => on === 'mark')
   return asksForMark && packet.mark === undefined ? (marker ?? doubt) : doubt
 }
@@ -67,17 +70,17 @@ function blame(
  */
 function listClients(ruleset: Ruleset, packet: Packet): readonly Packet[] {
   const outside = packet.outside?.map(readAddressRange) ?? []
-  const friends = listAllowedSources(ruleset).filter(
+  const allowedSources = listAllowedSources(ruleset).filter(
     source =>
       source.includes(':') === (packet.family === 6) &&
       !outside.some(one => contains(one, readAddressRange(source))),
   )
   // The whole network represents the clients that no rule names.
-  const clients = [...friends, packet.family === 4 ? '0.0.0.0/0' : '::/0']
-  // Other destinations that the rules allow are the servers of this host, not its clients.
+  const clients = [...allowedSources, packet.family === 4 ? '0.0.0.0/0' : '::/0']
+  // A packet with a source port but no destination is a response, so the client is its destination.
   if (packet.address === undefined && packet.sourcePort !== undefined)
     return clients.map(address => ({ ...packet, address }))
-  return packet.source === undefined && friends.length > 0
+  return packet.source === undefined && allowedSources.length > 0
     ? clients.map(source => ({ ...packet, source }))
     : [packet]
 }
@@ -114,7 +117,7 @@ const assumeUsualClient: Assume = (condition, packet) => {
     case 'reverse path':
       return 'no'
     case 'place':
-      // A response goes to another host. The packets of health checks name their own port.
+      // `place` is the address type. A packet with only a source port is a response, which goes to another host (`unicast`).
       if (packet.sourcePort === undefined || packet.port !== undefined) return 'maybe'
       return condition.values.includes('unicast') ? 'yes' : 'no'
     case 'in':
@@ -123,6 +126,7 @@ const assumeUsualClient: Assume = (condition, packet) => {
     case 'source port':
       return isClientPort(condition, packet) ? matchMost(condition.ranges, clientPorts) : 'maybe'
     case 'length':
+      // The usual lengths in bytes: of a SYN, and of any other packet.
       return matchMost(condition.ranges, packet.flags?.includes('syn') ? [44, 80] : [28, 1500], 0)
     default:
       return 'maybe'

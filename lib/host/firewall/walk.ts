@@ -53,17 +53,17 @@ interface ChainExits {
 
 /** Connection tracking sees a packet at this priority. */
 const trackingPriority = -200
-/** The limits at which a walk gives up. nftables allows 16 jumps, and paths differ only in their marks and states. */
+/** A walk gives up beyond so many evaluated rules, nested jumps (nftables allows 16), and simultaneous paths (`ways`). */
 export const walkLimits = { rules: limits.metRules, depth: 64, ways: 32 }
 
-/** Conditions that say nothing about the service or the state of the connection. */
+/** Conditions that name no service and no connection state. A drop with only these, after an accept, ends an allowlist. */
 const general: readonly Condition['on'][] = ['family', 'protocol', 'in', 'out', 'source']
 
 /** Follows all paths of one packet through the hooks. */
 export class PacketWalk {
   readonly #ruleset: Ruleset
   readonly #assumptions: Assumptions | undefined
-  #met = 0
+  #evaluatedRules = 0
   #isBeforeTracking = false
   /** The paths that end at a stop, in the order of their rules. */
   readonly ends: { readonly way: PacketPath; stop: PacketStop }[] = []
@@ -105,22 +105,22 @@ export class PacketWalk {
     accepted: PacketPath[],
     depth: number,
   ): readonly PacketPath[] {
-    const course: ChainExits = { accepted, returned: [] }
+    const exits: ChainExits = { accepted, returned: [] }
     let paths = entering
     const { to, port } = paths[0]?.packet ?? {}
     const index = indexes.getOrInsertComputed(chain, () => new ChainIndex(chain))
     for (const entry of index.select(to, port)) {
-      this.#met += paths.length
-      if (this.#met > walkLimits.rules) this.lost ??= { chain, exceeded: 'rules' }
+      this.#evaluatedRules += paths.length
+      if (this.#evaluatedRules > walkLimits.rules) this.lost ??= { chain, exceeded: 'rules' }
       if (depth > walkLimits.depth) this.lost ??= { chain, exceeded: 'depth' }
       if (paths.length > walkLimits.ways) this.lost ??= { chain, exceeded: 'ways' }
       if (this.hasGivenUp || paths.length === 0) break
       const [only] = paths
       if (paths.length === 1 && only !== undefined)
-        paths = this.#meet(entry, chain, only, course, depth) ?? paths
-      else paths = merge(paths.flatMap(path => this.#meet(entry, chain, path, course, depth) ?? path))
+        paths = this.#meet(entry, chain, only, exits, depth) ?? paths
+      else paths = merge(paths.flatMap(path => this.#meet(entry, chain, path, exits, depth) ?? path))
     }
-    return merge(course.returned.concat(paths))
+    return merge(exits.returned.concat(paths))
   }
 
   /** Applies one rule. Returns the paths to the next rule; undefined if the rule has no effect. */
@@ -128,12 +128,13 @@ export class PacketWalk {
     entry: IndexedRule,
     chain: Chain,
     path: PacketPath,
-    course: ChainExits,
+    exits: ChainExits,
     depth: number,
   ): readonly PacketPath[] | undefined {
     const { rule } = entry
     if (rule.actions.length === 0) return undefined
     const isUntracked = path.packet.states?.[0] === 'untracked'
+    // Before connection tracking has seen a packet, a test of its state finds `invalid`.
     const seen =
       this.#isBeforeTracking && !isUntracked ? { ...path.packet, states: ['invalid'] } : path.packet
     const match = matchAll(rule.conditions, seen, this.#assumptions?.assume)
@@ -141,11 +142,12 @@ export class PacketWalk {
     const isUnknown =
       match === 'maybe' && rule.conditions.some(condition => this.#assumptions?.isUnknown(condition, seen))
     const forked = isUnknown ? { ...path, doubt: { chain, rule } } : path
-    const countGone = () => this.ends.length + course.accepted.length + course.returned.length
+    const countGone = () => this.ends.length + exits.accepted.length + exits.returned.length
     const gone = countGone()
     let paths: readonly PacketPath[] = [forked]
     for (const action of rule.actions)
-      paths = paths.flatMap(path => this.#act(action, entry, chain, path, course, depth))
+      paths = paths.flatMap(path => this.#act(action, entry, chain, path, exits, depth))
+    // No path has left the chain, and the packet is unchanged.
     if (gone === countGone() && paths.every(({ packet }) => packet === path.packet)) return undefined
     return match === 'yes' ? paths : merge([forked, ...paths])
   }
@@ -155,7 +157,7 @@ export class PacketWalk {
     entry: IndexedRule,
     chain: Chain,
     path: PacketPath,
-    course: ChainExits,
+    exits: ChainExits,
     depth: number,
   ): readonly PacketPath[] {
     const { rule } = entry
@@ -165,13 +167,13 @@ export class PacketWalk {
     const next = 'chain' in action ? findChain(this.#ruleset, chain.table, action.chain) : undefined
     if (next !== undefined) {
       const known = this.ends.length
-      const back = this.#run(next, [path], course.accepted, depth + 1)
+      const back = this.#run(next, [path], exits.accepted, depth + 1)
       // If a chain drops everything, the rule that leads to it is the one to report.
       for (const end of this.ends.slice(known))
         if (end.stop.rule?.conditions.length === 0 && !end.stop.isMissing)
           end.stop = makeStop(entry, chain, packet, end.stop.how, end.stop.to)
       if (action.do === 'jump') return back
-      course.returned.push(...back)
+      exits.returned.push(...back)
       return []
     }
     switch (action.do) {
@@ -184,10 +186,10 @@ export class PacketWalk {
       case 'restore mark':
         return [{ ...path, packet: { ...packet, mark: undefined }, marker: { chain, rule } }]
       case 'accept':
-        course.accepted.push(path)
+        exits.accepted.push(path)
         break
       case 'return':
-        course.returned.push(path)
+        exits.returned.push(path)
         break
       case 'drop':
         end('dropped', path)
@@ -196,14 +198,14 @@ export class PacketWalk {
         end('redirected', path, action.to)
         break
       case 'source':
-        if (packet.mayBeMasked) course.accepted.push(path)
+        if (packet.mayBeMasked) exits.accepted.push(path)
         else end('masked', path)
         break
       default: {
         // A program, or a target that the check does not know, may do anything.
         const doubtful = { packet: { ...packet, mark: undefined }, doubt: { chain, rule } }
         end('dropped', doubtful)
-        course.accepted.push(doubtful)
+        exits.accepted.push(doubtful)
       }
     }
     return []

@@ -13,6 +13,7 @@ const tight = { bytes: 120_000_000, steps: 10 }
 
 let steps = 0
 let uncollected = 0
+/** The largest resident size at a full collection so far. Below the initial value, no full collection runs. */
 let largest = 90_000_000
 let collect: NodeJS.GCFunction | undefined
 
@@ -21,6 +22,7 @@ export function stopCountingGarbage(): void {
   uncollected = -Infinity
 }
 
+/** Reports the estimated bytes of garbage that a probe has left, and runs a collection if one is due. */
 export function countGarbage(bytes: number): void {
   uncollected += bytes
   if (uncollected < step) return

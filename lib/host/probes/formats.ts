@@ -7,7 +7,7 @@ import { firewallGap } from '#findings/firewall-gap.ts'
  * Parsers skip lines that they do not need, so they cannot detect another form.
  */
 export interface OutputFormat {
-  /** What is not checked without this source. */
+  /** What the result lists as "not checked" (a gap) if this source is unreadable or has another format. */
   readonly subject: string
   /** The kind of that gap. */
   readonly kind?: string
@@ -26,8 +26,8 @@ export function findMismatch(text: string, { title, line, mayBeEmpty }: OutputFo
   const head = title === undefined ? '' : title.exec(text)?.[0]
   if (head === undefined) return 'has an unknown format'
   if (!text.endsWith('\n')) return 'ends in the middle of a line'
-  const stranger = new RegExp(`^(?!${line.source})[^]`, 'm')
-  return stranger.test(text.slice(head.length)) ? 'has an unknown format' : undefined
+  const unexpectedLine = new RegExp(`^(?!${line.source})[^]`, 'm')
+  return unexpectedLine.test(text.slice(head.length)) ? 'has an unknown format' : undefined
 }
 
 const counters = 'the counters of lost packets'

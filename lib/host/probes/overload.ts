@@ -17,7 +17,7 @@ import type { CommandResult } from './programs/command.ts'
  */
 const fairMs = { least: 2_000, most: 5_000 }
 
-/** How the overload of this host has affected one probe. `lost` is in milliseconds. */
+/** How the overload of this host has affected one probe. `lost` is the milliseconds in which the check could not run. */
 interface OverloadTiming {
   readonly lost: number
   /** True if the server had too little time. */
@@ -31,6 +31,7 @@ interface OverloadRule<T> {
   isDoubtful(answer: T, times: OverloadTiming): boolean
 }
 
+/** The rule for each kind of probe; `transport` is ssh or check_nrpe. From `starvedMs` of lost time on, a host is overloaded. */
 export const overloadRules: {
   readonly tcp: OverloadRule<TcpReply>
   readonly http: OverloadRule<HttpReply>

@@ -49,6 +49,7 @@ export async function runCommandWithSudo(
   deadline: Deadline,
 ): Promise<CommandOutcome> {
   const run: CommandOutcome = await probes.command('sudo', argv, deadline)
+  // `unsaved` says why the answer of sudo could not be cached for the next run.
   if (run.ok && run.value.unsaved) noteGap(stateDirectoryGap, run.value.unsaved, probes)
   return run
 }

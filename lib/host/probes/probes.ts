@@ -52,7 +52,7 @@ export interface Probes {
   /**
    * keepalived.conf with its included files. `configId` is -i of keepalived: by default this host's name up to the first dot.
    * `reader` is the keepalived that reads them: by default the installed one.
-   * `owner` is `this host` by default. share.ts adds `kept`.
+   * `owner` is the host that the file belongs to: `this host` by default. `kept` is a cache that share.ts adds.
    */
   configFiles(
     path: string,

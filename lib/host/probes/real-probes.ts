@@ -5,7 +5,7 @@ import type { Probes } from './probes.ts'
 
 /**
  * The probes that do real I/O. Each is loaded at its first use, because start-up time is the main cost for users, and a
- * check uses only one or two of them.
+ * check uses only one or two of them. `probeWithOverloadCheck` keeps an overloaded host from blaming a server for a timeout.
  */
 export const realProbes: Probes = {
   ping: makePing(),

@@ -79,7 +79,7 @@ export function shareSources(probes: Probes, deadline: Deadline): Probes {
   }
 }
 
-/** Reads a source for the first snapshot of a check. The result may be the one that another check got a moment ago. */
+/** Calls `read`, or reuses what another check got a moment ago. Do not use it to see whether something has just changed. */
 export function readShared<T>(
   name: string,
   read: () => Promise<T>,
@@ -89,8 +89,8 @@ export function readShared<T>(
 }
 
 /**
- * Returns probes for the first snapshot of this host.
- * The output of a program may be the one that another check got a moment ago.
+ * Returns probes that may reuse the output which another check got from a program a moment ago.
+ * They suit the first reading of a source, but not a second one that looks for changes.
  */
 export function forFirstReading(probes: Probes): Probes {
   return throughShare(probes, () => probes.share)

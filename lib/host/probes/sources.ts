@@ -1,6 +1,7 @@
 /**
  * Reads files of the kernel and the output of programs, and validates their format.
- * A text that does not match its format becomes a gap in the result.
+ * A text that does not match its format becomes a gap: the result lists the `subject` of the format as "not checked".
+ * A format with `isSample` accepts a text that was cut off, because its first lines are enough.
  */
 
 import type { Deadline } from '@lvs/plugin'
@@ -31,7 +32,7 @@ export async function readKernelFile(
   return validateFileText(path, await probes.readFile(path, limit), format, probes)
 }
 
-/** Like `readKernelFile`, for the whole lines within the first bytes of a file. The rest is a gap, unless a sample is enough. */
+/** Like `readKernelFile`, for the whole lines within the first bytes of a file. The rest is a gap, except with `isSample`. */
 export async function readKernelFileStart(
   path: string,
   bytes: number,

@@ -9,7 +9,7 @@ import { fix, type Hint } from '#findings/action.ts'
 import { type Failure, failure } from './outcome.ts'
 import type { Probes } from './probes.ts'
 
-/** Why the privileged helper withholds a source. `fault` is set if root can fix that by making a file its own. */
+/** Why the privileged helper withholds a source. `fault` is set if the reason is a file that other users than root can change. */
 export type UntrustedSourceFailure = Failure & { readonly fault?: Failure }
 
 /** Returns the failure with which the privileged helper refuses a source. */

@@ -47,7 +47,10 @@ export async function findCheckNrpe(
   return failure('missing', 'check_nrpe is not installed on the monitoring host', hint)
 }
 
-/** Runs a command on another host with the check_nrpe at the path `program`. */
+/**
+ * Runs a command on another host with the check_nrpe at the path `program`.
+ * If the output is cut off, it tries the other packet version, and saves the one that works for later runs.
+ */
 export async function runNrpe(
   program: string,
   { address, port, command, seconds, words = [] }: NrpeRequest,

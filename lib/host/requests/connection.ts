@@ -42,6 +42,7 @@ async function connectTo(address: string, target: Target, deadline: Deadline): P
     const secured = await upgradeToTls(opened.value, request, context.value, deadline, socket =>
       hangUp(socket, target),
     )
+    // The first try only has the root certificates of Node.js. After an unknown issuer, connect again with those of the system.
     if (secured !== 'issuer unknown') return secured
     request = { ...request, ca: systemRoots() }
   }
@@ -71,6 +72,7 @@ async function openSocket(address: string, target: Target, deadline: Deadline): 
   const opened = await raceDeadline<Outcome<ConnectionFacts>>(deadline, expire, settle => {
     socket.once('error', error => settle(explainConnectError(error, measure(), deadline)))
     socket.once('connect', () => settle(success(measure())))
+    // A check may give up early on a port that is silent. The watch then tries one more connection, which `leave` closes.
     silence = watchSilence({ host: address, port, source, leave }, deadline, () =>
       settle(drops.seen ? explainOwnDrops(silentSeconds) : noAnswerWithin(silentSeconds)),
     )

@@ -1,4 +1,7 @@
-/** Encodes DNS queries and decodes the responses, with limits on the number and size of the records. */
+/**
+ * Encodes DNS queries and decodes the responses, with limits on the number and size of the records.
+ * The header counts the questions at offset 4, the answers at 6, the authority records at 8, and the additional ones at 10.
+ */
 
 import { type Answer, decode, encode, RECURSION_DESIRED, type RecordType } from 'dns-packet'
 import { decodeBytes } from '#data/bytes.ts'
@@ -64,6 +67,7 @@ export function identifyResponse(message: Buffer, { name, type }: DnsQuestion): 
   if (message.length < headerBytes || message.readUInt16BE(4) > 1) return foreign
   try {
     const { id = 0, flag_qr, flags = 0, questions: [asked] = [] } = decode(keepRecords(message, 0))
+    // 0x7800 is the opcode, which is 0 for a standard query.
     if (!flag_qr || (flags & 0x7800) !== 0) return foreign
     // A server that rejects a query need not repeat it.
     if (asked === undefined)
@@ -91,7 +95,7 @@ export function readResponse(message: Buffer, question: DnsQuestion): DnsRespons
     const total: number = message.readUInt16BE(6)
     const read: number[] = ends.slice(0, Math.min(total, maxRecords)).filter(end => end <= maxBytes)
     const { answers = [] } = decode(keepRecords(message, read.length))
-    // The library ignores the length of most records.
+    // The library ignores the length field of most records, so compare where it has ended.
     if (decode.bytes !== (read.at(-1) ?? start)) return undefined
     const authorities: number[] = [start, ...ends].slice(total, total + message.readUInt16BE(8))
     const types: number[] = authorities.map(at => message.readUInt16BE(skipName(message, at)))

@@ -34,6 +34,7 @@ const issuerProblems = new Set([
   'DEPTH_ZERO_SELF_SIGNED_CERT',
 ])
 
+/** The estimated garbage of one handshake. */
 const handshakeBytes = 100_000
 
 /**
@@ -128,7 +129,7 @@ export function startTls(socket: Socket, request: TlsRequest, context: SecureCon
     secureContext: context,
     // One record of TLS. The types of Node lack this option.
     ...{ highWaterMark: 16_384 },
-    // secure() verifies the certificate itself, so that it can be shown whatever is wrong with it.
+    // upgradeToTls() judges the certificate itself, so that it can be shown whatever is wrong with it.
     rejectUnauthorized: false,
     checkServerIdentity: (_, certificate) => checkName(request, certificate),
     servername: parseAddress(request.serverName) === undefined ? request.serverName : undefined,

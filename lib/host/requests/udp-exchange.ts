@@ -85,6 +85,7 @@ interface Arrival {
   readonly answeredFrom?: string
 }
 
+/** One exchange. `#first` is the first response from the server's address, and `#foreign` the first from any other one. */
 class Conversation {
   readonly #request: UdpExchangeRequest
   readonly #server: ConnectionFacts

@@ -43,6 +43,7 @@ function listValues(form: string): string[] {
  */
 export function hideEchoes(secrets: readonly string[]): (text: string) => string {
   const forms = uniq(secrets.flatMap(encode)).toSorted((one, other) => other.length - one.length)
+  // A skeleton is a text with only its letters and digits, in lower case.
   const skeletons = forms
     .map(form => form.toLowerCase().replace(/[^a-z\d]/g, ''))
     .filter(({ length }) => length >= minPartLength)

@@ -9,6 +9,7 @@ export const unknownError: string = 'an unknown error'
  * `declared` has the websites and directories that the configuration of the program names.
  */
 export function nameError(line: string, declared?: ReadonlySet<string>): string {
+  // nginx writes `[error] PID#TID: *CONNECTION` before an error of a request.
   const isOfRequest: boolean = /\] \d+#\d+: \*\d/.test(line.slice(0, 80))
   const keepDeclared = (quoted: string): string =>
     `${findDeclared(quoted.split('"')[1] ?? '', declared) ?? ''} ${withheld}`

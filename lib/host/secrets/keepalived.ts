@@ -39,5 +39,6 @@ export function redactKeepalivedMessage(message: string): string {
 function isOwnWord(word: string): boolean {
   const [, quoted] = /^'(.*?)[:=]?'$/.exec(word) ?? []
   if (quoted !== undefined) return looksLikeKeyword(quoted)
+  // Without quotes, a keyword must be exact: 0 typos are allowed.
   return isPlainWord(word) || (word.includes('_') && looksLikeKeyword(word, 0))
 }

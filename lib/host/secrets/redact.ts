@@ -12,6 +12,7 @@ import { removeLogin } from './url-login.ts'
 export const withheld: string = '…'
 
 const maxLength = { read: 1_000, shown: 160 }
+/** Matches the text between two known parts that may be shown too. So may `pairs` of brackets or quotes around a part. */
 const separator: RegExp = /^[ :;,.-]{0,4}$|^ (?:in|for|to|from|at) $/
 const pairs: readonly string[] = ['()', '[]', "''", '""']
 
@@ -114,10 +115,7 @@ export function redactHttpStatus(status: string): string {
     : `${code} ${redactText(reason)}`.replace(/ \u2026$/, '')
 }
 
-/**
- * A part of a line that may be shown, and its position.
- * The parts are searched one by one: one expression for them all would take as long to compile as Node.js to start.
- */
+/** A part of a line that may be shown, and its position. */
 interface Piece {
   readonly piece: string
   readonly index: number

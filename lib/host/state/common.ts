@@ -26,13 +26,15 @@ import { restrictPublicFiles, writeStored } from './write.ts'
 /** Saves a shared text, and returns the path of its file. */
 export function writeCommon(name: string, text: string): Outcome<string> {
   const places: StateLocation[] = listOwnLocations('common')
+  // Only the group of the monitoring system may read the file. If its permissions differ, older files may be public too.
   const group: number | undefined = findReadingGroup()
   const [found] = findFiles(places.slice(0, 1), name)
   const { mode = 0, gid } = found?.about ?? {}
-  const hasReaders: boolean =
+  const hasRightPermissions: boolean =
     group === undefined ? (mode & 0o777) === 0o600 : (mode & 0o777) === 0o640 && gid === group
-  if (!hasReaders) restrictPublicFiles([findCommonLocation(findOwnId()), ...listStateLocations()], group)
-  const renewed = found && hasReaders ? renew(name, text, found) : undefined
+  if (!hasRightPermissions)
+    restrictPublicFiles([findCommonLocation(findOwnId()), ...listStateLocations()], group)
+  const renewed = found && hasRightPermissions ? renew(name, text, found) : undefined
   return renewed ?? writeStored(name, text, { group, isDurable: true }, places)
 }
 

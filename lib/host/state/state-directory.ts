@@ -55,7 +55,7 @@ export interface StateDirectory {
 export interface StateLocation {
   readonly folder: string
   readonly owner: number
-  /** True if the directory may belong to another user. */
+  /** True for a directory that several users share, such as /var/tmp. Its files are verified instead of the directory. */
   readonly isCommon?: boolean
 }
 

@@ -8,8 +8,8 @@ import type { StateArea, StateDirectory, StoredText } from './state-directory.ts
 import type { Shape, StateFileDeclaration } from './stored-files.ts'
 
 /**
- * The probes that `openStored` needs. All code loads and saves its state through that function.
- * Each failure becomes a gap, so no caller can drop one.
+ * The probes that `openStored` needs.
+ * Each failure becomes a gap ("not checked" in the result), so no caller can drop one.
  */
 export interface StateFileProbes extends GapRecorder {
   readonly store: StateDirectory
@@ -20,7 +20,10 @@ export interface Parser<Value> {
   parse(content: unknown): Value
 }
 
-/** Opens a file in the state directory. All code loads and saves its state through this function. */
+/**
+ * Opens a file in the state directory. All code loads and saves its state through this function.
+ * The schema of `kind` is `text`, a `Shape` of JSON, or `wire` for JSON that `parser` validates. `key` replaces `*` in its name.
+ */
 export function openStored(
   kind: StateFileDeclaration<'text'>,
   key: string,
@@ -59,6 +62,7 @@ export class StoredFile<Value> {
   path: string | undefined
   /** The last failure. A missing file is not one, and neither is a state directory that the user has switched off. */
   failure: Failure | undefined
+  /** True if the loaded file belongs to the monitoring system, and this process runs as another user. */
   #isForeign: boolean = false
   /** True if a later release has written the file. undefined until it is read. */
   #isLater: boolean | undefined
@@ -105,6 +109,7 @@ export class StoredFile<Value> {
         : await this.#probes.store.write(this.#name, text, this.#area)
     this.path = valueIfOk(written)
     if (written.ok) return true
+    // `missing` means that the state directory is switched off. That only counts for a file that declares its own `gap`.
     const { gap } = this.#declared
     if (written.kind === 'missing' && gap !== undefined) noteGap(gap, written, this.#probes)
     else this.#note(written)
@@ -165,7 +170,7 @@ export class StoredFile<Value> {
   }
 }
 
-/** Validates stored JSON without zod, which a check of one host does not load. */
+/** Validates JSON without zod, which is slow to load. `[shape]` is a list, a longer array a tuple, and `key?` is optional. */
 export function hasShape(value: unknown, shape: Shape): boolean {
   if (shape === 'string') return typeof value === 'string'
   if (shape === 'number') return Number.isFinite(value)

@@ -31,7 +31,7 @@ export function listMonitoringIds(): number[] {
 
 /**
  * Returns the group that may read what this user saves: that of the monitoring system.
- * Its packages may have made the user nagios too, so that one comes last.
+ * root takes that of the common directory's owner, or else of the last of `monitoringUsers`: Icinga's packages may add nagios.
  * Undefined for an ordinary user, whose group may contain everybody.
  */
 export function findReadingGroup(): number | undefined {

@@ -51,7 +51,7 @@ interface StateWriteError {
 
 /**
  * The mode of a state directory.
- * It lets a group reach a description that it may read, but only the owner can list the directory.
+ * It lets a group reach a file that it may read, but only the owner can list the directory.
  */
 const directoryMode = 0o711
 /** Milliseconds after which a temporary file is abandoned: no run writes one for that long. */
@@ -90,6 +90,7 @@ export function writeStored(
   return explainRefusals(refusals.filter(({ place }) => !place.isCommon))
 }
 
+/** Writes a file directly into /var/tmp, also if the state directory is switched off. */
 export function writeOutside(name: string, text: string): Outcome<string> {
   const path: string = `${outsideDirectory}/${name}`
   try {
@@ -180,7 +181,7 @@ function setReaders(descriptor: number, group: number | undefined): void {
   })
 }
 
-/** Takes from other users the right to read our files. */
+/** Limits this user's world-readable files to `group`. In a shared directory, it only touches the names of this program. */
 export function restrictPublicFiles(places: readonly StateLocation[], group: number | undefined): void {
   const close = (file: string): void => {
     const descriptor: number = openSync(

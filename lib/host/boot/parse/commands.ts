@@ -17,22 +17,27 @@ export interface BootChange {
     | 'program'
     | 'rules'
     | 'mention'
-  /** The address, interface, setting or other subject. `*` stands for all addresses of an interface. */
+  /** The address, interface, setting or other subject. `*` stands for all addresses of the interface in `value`. */
   readonly name: string
   /** The interface that an address or `up` needs, the value of a setting, the words of a program, or the text of rules. */
   readonly value?: string | undefined
+  /** Set if the command removes the subject instead of adding it. */
   readonly isUndone?: true
   /** True if the change may be missing after a boot, even if the boot certainly runs the command. */
   readonly isUnsure?: true
 }
 
-/** The command forms that were tested with a real boot, and those that undo them. */
+/**
+ * The known commands: a pattern, and a function that turns its groups into changes. The first match counts.
+ * Patterns that add something are strict, and were tested with a real boot. Those that remove something are loose.
+ */
 const forms: readonly (readonly [RegExp, (...parts: string[]) => BootChange[]])[] = [
   [
     /^ip (?:-[46] )?a(?:dd?r?|ddress)? (?:a|add|replace) (?:dev (\S+) )?(\S+)((?: (?:dev \S+|label \S+|(?:brd|broadcast) [\d.+]+|scope (?:host|global)|nodad|noprefixroute|preferred_lft \d+))*)$/,
     (first, address, rest) => {
       const device: string = first || (/ dev (\S+)/.exec(rest)?.[1] ?? '')
       const label: string = /label (\S+)/.exec(rest)?.[1] ?? device
+      // A label such as eth0:1 must belong to its device, and has at most 15 characters.
       return label.split(':')[0] === device.split(':')[0] && label.length < 16
         ? addAddress(address, label)
         : []
@@ -107,6 +112,7 @@ export function makeInterface(name: string): BootChange {
   return { kind: 'interface', name, isUnsure: true }
 }
 
+/** Returns the change that brings an existing interface up. `label` may be an alias such as `eth0:1`. */
 export function raiseInterface(label: string): BootChange {
   const [name = ''] = label.split(':')
   return { kind: 'interface', name, value: name }

@@ -1,9 +1,13 @@
 /** The placeholder for a part of a word whose value only the running script knows. */
 export const unknown = '\0'
 
+/** Matches one part of a word: 'literal', a double quote, \x, ${name}, $name, another substitution, or one character. */
 const part = /'([^']*)'|"|\\(.)|\$\{(\w+)\}|\$([a-z_]\w*|[\d@*#?$!])|\$\{[^}]{0,500}\}|\$\(.*\)|`[^`]*`|./gis
 
-/** Expands one word of a shell script (quotes, escapes, variables) into the arguments that a program gets. */
+/**
+ * Expands one word of a shell script (quotes, escapes, variables) into the arguments that a program gets.
+ * A command substitution becomes `unknown`, and so does a whole result that grows too large. `lookUp` returns a variable.
+ */
 export function expandWord(raw: string, lookUp: (name: string) => string): string[] {
   const words: string[] = []
   let current: string | undefined

@@ -63,7 +63,7 @@ export function parseConnections(text: string): NetworkManagerProfile[] {
 }
 
 /**
- * Parses `networkctl --json=short list` into what systemd-networkd has taken from its files.
+ * Parses `networkctl --json=short list` into the interfaces, addresses and gateways that come from the files of netplan.
  * Returns undefined for any other text.
  */
 export function parseNetworkd(text: string): BootChange[] | undefined {

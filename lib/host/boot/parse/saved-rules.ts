@@ -24,7 +24,7 @@ const builtIn = /^(?:PREROUTING|INPUT|FORWARD|OUTPUT|POSTROUTING)$/
 
 /**
  * Builds the ruleset that results from applying `texts` in order.
- * Each is a file for iptables-restore, or the arguments of a call of iptables.
+ * Each is a file for iptables-restore, or the arguments of a call of iptables. undefined if a line is unknown or invalid.
  */
 export function joinSavedIptables(texts: readonly string[], family: 4 | 6): Ruleset | undefined {
   const tables: Tables = new Map()
@@ -49,15 +49,15 @@ export function joinSavedIptables(texts: readonly string[], family: 4 | 6): Rule
   return parseIptablesSave(`${saved.join('\n')}\n`, family)
 }
 
-/** Applies one line to the tables. Returns false for a line that the agent does not know. */
-function applyLine(raw: string, usual: string, tables: Tables): boolean {
+/** Applies one line to the tables. Returns false if the line is unknown, adds to a missing chain, or has a port without -p. */
+function applyLine(raw: string, defaultTable: string, tables: Tables): boolean {
   const line: string = raw
     .replace(/(?:^| )(?:-t \w+|-w|--wait)(?= |$)/g, '')
     .replace(/--set-mark (\w+)$/, '--set-xmark $1')
     .replace(/^:(\S+) (\S+).*/, '-P $1 $2')
     .trim()
   const [, verb, name = '', rest = ''] = /^-([AINPFXZ])(?: (\S+))?(?: (.*))?$/.exec(line) ?? []
-  const chains = tables.getOrInsert(/(?:^| )-t (\w+)/.exec(raw)?.[1] ?? usual, new Map())
+  const chains = tables.getOrInsert(/(?:^| )-t (\w+)/.exec(raw)?.[1] ?? defaultTable, new Map())
   if (verb === 'F') for (const [each, chain] of chains) if (name === '' || name === each) chain.rules = []
   if (verb === undefined || 'FXZ'.includes(verb)) return verb !== undefined
   if ('AI'.includes(verb) && !builtIn.test(name) && !chains.has(name)) return false
@@ -95,6 +95,7 @@ export function parseSavedNft(text: string): Ruleset | undefined {
       rules: [],
     })
   const variables = new Map<string, string>()
+  // The open blocks, outermost first: `ip filter` for a table, `ip filter input` for a chain, '' for a set or the like.
   const blocks: string[] = []
   for (const written of listStatements(text)) {
     const line: string = written.replace(/\$(\w+)/g, (all, name: string) => variables.get(name) ?? all)
@@ -120,7 +121,7 @@ export function parseSavedNft(text: string): Ruleset | undefined {
   return blocks.length === 0 ? [...chains.values()] : undefined
 }
 
-/** Splits an nft file into statements. Each brace of a block ends one. A set stays in its rule, without blanks. */
+/** Splits an nft file into statements. Each brace of a block ends one. A set stays in its rule: `{ 1, 2 }` becomes `(1,2)`. */
 function listStatements(text: string): string[] {
   return text
     .replace(/comment "[^"\n]{0,200}"|#.*|\\\n/g, ' ')
@@ -150,6 +151,7 @@ const fields: Readonly<Record<string, 'address' | 'source' | 'protocol' | 'in' |
   ...{ iif: 'in', iifname: 'in', oif: 'out', oifname: 'out', state: 'state' },
 }
 const services: Readonly<Record<string, number>> = { ssh: 22, domain: 53, http: 80, https: 443 }
+/** Matches one expression of an nft rule. `readRule` names the groups. The last group takes all that the parser does not know. */
 const expression =
   / ?(?:(?:(ip6?|tcp|udp|sctp|icmp|icmpv6|meta|ct) )?(daddr|saddr|protocol|nexthdr|l4proto|[io]if(?:name)?|state|dport|sport|type) (!= )?(?!vmap)(\S+)|(?:meta )?mark set (\w+)$|(accept|drop|return|reject)(?: with .*)?$|(jump|goto) (\S+)$|redirect to :(\d+)$|(snat|masquerade)\b.*|counter(?: packets \d+ bytes \d+)?|log(?: prefix "[^"]*")?|(.+?)(?= accept$| drop$|$))/g
 

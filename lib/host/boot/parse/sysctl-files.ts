@@ -59,7 +59,7 @@ export function findAssignment(
   return [...patterns.values()].findLast(({ value }) => value !== undefined)
 }
 
-/** Returns the first `count` numbers of a value, as the kernel takes them: it stops at the first word that it does not need. */
+/** Returns the first `count` numbers of a value, because the kernel ignores the rest. undefined if one of them is no number. */
 export function readNumbers(value: string, count: number): string | undefined {
   const words: string[] = value.trim().split(/\s+/).slice(0, count)
   return words.every(word => /^-?\d{1,10}$/.test(word)) ? words.map(Number).join(' ') : undefined

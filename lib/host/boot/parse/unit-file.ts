@@ -17,6 +17,7 @@ export interface UnitFile {
   readonly isPlain: boolean
 }
 
+/** Matches the `Section.Key=value` settings that keep `isPlain` true. Any other setting in [Service] may be a sandbox. */
 const plainSettings =
   /^Service\.(?:Type|RemainAfterExit|Exec(?:Start|Stop|Reload)\w*|Environment(?:File)?|Timeout\w+|Restart\w*|Standard\w+|Syslog\w+|Kill\w+|GuessMainPID|PIDFile|IgnoreSIGPIPE|SuccessExitStatus|Nice|Limit\w+|TasksMax|WorkingDirectory|ProtectSystem|ProtectHome|PrivateTmp)=|^Service\.(?:User|Group)=root$|^(?!Service\.|Unit\.StopWhenUnneeded)/
 
@@ -29,14 +30,15 @@ export function makeUnitFile(written: readonly SystemdEntry[], name: string): Un
     entries.flatMap(({ key, value }) => (keys.includes(key) ? value.split(' ').filter(Boolean) : []))
   const triggered: string = listNames('Socket.Service', 'Timer.Unit', 'Path.Unit').at(-1) ?? `${stem}.service`
   const commands: number = selectEntries(entries, 'Service.ExecStart').length
+  // systemd refuses a oneshot service that always restarts, and any other service with several ExecStart lines.
   const isRefused: boolean =
     findValue(entries, 'Service.Type') === 'oneshot'
       ? /^(?:always|on-success)$/.test(findValue(entries, 'Service.Restart') ?? '')
       : commands > 1
   const [before, after] = [listNames('Unit.Before').join(), listNames('Unit.After').join()]
-  const isLate: boolean = isYes(findValue(entries, 'Unit.DefaultDependencies') ?? 'yes')
+  const hasDefaultDependencies: boolean = isYes(findValue(entries, 'Unit.DefaultDependencies') ?? 'yes')
   const hasCycle: boolean =
-    (isLate && /\b(?:sysinit|basic|local-fs)\.target/.test(before)) ||
+    (hasDefaultDependencies && /\b(?:sysinit|basic|local-fs)\.target/.test(before)) ||
     (/\bnetwork(?:-pre)?\.target/.test(before) && /\b(?:network-online|multi-user)\.target/.test(after))
   return {
     entries,

@@ -38,10 +38,10 @@ export interface KnownBootInputs {
   readonly scripts: readonly string[]
 }
 
-/** The task of the commands that keepalived runs. */
+/** The `task` of the effects of keepalived's own commands. For other effects, `task` names their unit or job. */
 export const ofKeepalived = 'scripts of keepalived'
 
-/** Files whose effect was never tested with a real boot. They may restore what they mention. */
+/** Files that are not interpreted. Only their words are recorded, because such a file may set up what it mentions. */
 const otherFiles: readonly string[] = [
   `${networkDirectories.netplan}/*.yaml`,
   ...['network-scripts/ifcfg-*', 'network-scripts/route*', 'modules/*.modules'].map(
@@ -60,7 +60,10 @@ const maxLocal = { files: 300, bytes: 16_000 }
  */
 export const isPreexistingInterface = ({ kind = 'veth' }: Interface): boolean => kind === 'veth'
 
-/** Reads the units, network files and scripts of this host, and returns what its next boot sets up. */
+/**
+ * Reads the units, network files and scripts of this host, and returns what its next boot sets up, in the order of a boot.
+ * An effect has `isSure` if the boot certainly reaches its line, and an `obstacle` if something keeps the boot from running it.
+ */
 export async function readBoot(known: KnownBootInputs, probes: Probes, deadline: Deadline): Promise<Boot> {
   const files = new BootFiles(probes, deadline)
   const [services, kernel] = [await Services.read(files), await readKernelFiles(files)]
@@ -87,7 +90,7 @@ export async function readBoot(known: KnownBootInputs, probes: Probes, deadline:
   await startScripts(begin, programs)
   for (const { words, place } of known.commands)
     await programs.run(words, { ...begin(ofKeepalived), place }, 'caller')
-  await startDormant(known, begin, programs)
+  await followUnstarted(known, begin, programs)
   const isApplied: boolean = (await services.load('systemd-sysctl.service'))?.isMasked === false
   return {
     ...kernel,
@@ -98,6 +101,7 @@ export async function readBoot(known: KnownBootInputs, probes: Probes, deadline:
   }
 }
 
+/** Makes the context for the first command of a unit, job or script. `task` is its name. */
 type Begin = (task: string, obstacle?: Obstacle) => BootCall
 
 /** Returns the origin of everything that a service does, or undefined if the host does not have it. */
@@ -122,7 +126,7 @@ async function startManagers(
   const hardware: string[] = hasUdev ? namesOf(interfaces.filter(isPreexistingInterface)) : []
   if (ifupdown && (await programs.testFile('-x', '/sbin/ifup')) !== false)
     await startIfupdown(ifupdown, hardware, programs)
-  // netplan starts it without enabling it.
+  // netplan starts systemd-networkd without enabling it.
   const isGenerated: boolean =
     networkd?.obstacle?.reason === 'disabled' && (await isNetplanApplied(programs.files))
   if (networkd)
@@ -134,7 +138,7 @@ async function startScripts(begin: Begin, programs: Programs): Promise<void> {
   const { services, files } = programs
   for (const [path, isEnabled] of services.initScripts)
     if (isEnabled) await startUnit(nameUnitOf(path.slice('/etc/init.d/'.length)), begin(path), programs)
-  // A generator enables it at each boot, if the file is executable.
+  // A generator enables rc-local.service at each boot, if /etc/rc.local is executable.
   if ((await services.load('rc-local.service')) === undefined)
     await programs.run(['/etc/rc.local'], { ...begin('rc.local'), isSure: false }, 'kernel')
   else await startUnit('rc-local.service', begin('rc.local'), programs)
@@ -171,6 +175,7 @@ async function runCronJobs(
     const [, name, value = ''] = /^(\w+) ?= ?["']?([^"']*)/.exec(line) ?? []
     if (name !== undefined) environment.set(name, value)
     const [, user, command] = (isShared ? /^@reboot (\S+) (.*)/ : /^@reboot()(.*)/).exec(line) ?? []
+    // The job must run as root. cron turns % into a line break, and a carriage return anywhere in the file raises a doubt too.
     const isSure: boolean =
       cron.isSure &&
       isAccepted &&
@@ -190,8 +195,8 @@ function listNamedUnits(effects: readonly BootEffect[]): Set<string> {
   return new Set(lines.filter(line => /\bsystemctl\b.*\b(?:re)?start\b/.test(line.join())).flat())
 }
 
-/** Follows the units and scripts that no boot starts. They show what somebody has started by hand. */
-async function startDormant(known: KnownBootInputs, begin: Begin, programs: Programs): Promise<void> {
+/** Follows the units and scripts that no boot starts, each with that `obstacle`. They may explain what was set up by hand. */
+async function followUnstarted(known: KnownBootInputs, begin: Begin, programs: Programs): Promise<void> {
   const { files, services, called, effects } = programs
   const started = new Set(
     effects.all.flatMap(({ kind, name, obstacle }) => (kind === 'service' && !obstacle ? name : [])),

@@ -15,22 +15,27 @@ export interface BootCall extends BootOrigin {
   readonly environment: ReadonlyMap<string, string>
   /** The number of scripts and functions that have led here. */
   readonly depth: number
+  /** The files after `<` and `>` in the command. */
   readonly input?: string | undefined
   readonly output?: string | undefined
 }
 
-/** The interface through which scripts, units and programs call each other. programs.ts implements it. */
+/** The interpreter through which scripts, units and programs call each other. It runs nothing. programs.ts implements it. */
 export interface Programs {
   readonly effects: BootEffects
+  /** The scripts that were followed, and the interfaces that exist at this moment of the boot. */
   readonly called: ReadonlySet<string>
   readonly devices: ReadonlySet<string>
   readonly files: BootFiles
   readonly services: Services
+  /** Counts one step. Returns false if the limit of steps or time is reached. */
   takeStep(): boolean
   run(words: readonly string[], call: BootCall, runner: ScriptStarter): Promise<BootCommandStatus>
   runLine(text: string, call: BootCall): Promise<BootCommandStatus>
+  /** `apply` records changes as effects, and `assign` records sysctl values. Both return true if that certainly succeeds. */
   apply(changes: readonly BootChange[], origin: BootOrigin): BootCommandStatus
   assign(assignments: readonly SysctlAssignment[], origin: BootOrigin): BootCommandStatus
+  /** Reads a file that outlasts a reboot. undefined for one in a directory such as /run or /tmp. */
   readLasting(path: string, origin: BootOrigin): Promise<string | undefined>
   testFile(test: string, path: string): Promise<BootCommandStatus>
 }

@@ -6,6 +6,7 @@ import { listLines } from '../parse/lines.ts'
 export interface BootOrigin {
   /** The unit, job or interface that the line belongs to. Only effects of the same task have a known order. */
   readonly task: string
+  /** The file and line, such as `/etc/rc.local:12`, or only a file or a unit. */
   readonly place: string
   /** True if the boot certainly reaches the line, or would without the obstacle. */
   readonly isSure: boolean
@@ -30,10 +31,11 @@ export interface Obstacle extends Omit<ScriptDefect, 'reason'> {
   readonly name: string
   /** The other value, the code of a character in hex, the engine of the container, or the program that manages the interface. */
   readonly detail?: string
-  /** For a script with a flaw: true if nothing was found that runs it, so it may be an old copy. */
+  /** For a script with a flaw: true if no boot would run it anyway, so it may be an old copy. */
   readonly isUnused?: true
 }
 
+/** From this number of effects on, mentions are dropped. Other effects are always kept. */
 const maxEffects = 300_000
 
 /** Collects everything that a boot does, in the order in which the agent finds it. */

@@ -10,7 +10,7 @@ import type { Probes } from '#probes/probes.ts'
 import { checkPathTrust, restrictProbes } from '#probes/untrusted-source.ts'
 import { listEntries, listLines, type SystemdEntry } from '../parse/lines.ts'
 
-/** What a file is for. */
+/** What a file is for. The caller only reports an unreadable file if its topic matters. `openings`: open firewall ports. */
 export type Topic = 'units' | 'scripts' | 'cron' | 'network' | 'firewall' | 'openings' | 'marks' | 'sysctl'
 
 /** A place that may restore something, but that this user could not read. */
@@ -20,6 +20,7 @@ export interface Unread {
 }
 
 const max = { files: 5_000, bytes: 30_000_000, names: 10_000 }
+/** The estimated memory for the object that a parser makes of one line. It counts towards `max.bytes`. */
 const bytesOfLine = 100
 
 /** Reads the files of a boot within limits, and keeps a list of those that it could not read. */
@@ -41,8 +42,8 @@ export class BootFiles {
   }
 
   /**
-   * The probes for a path that a script names.
-   * In the privileged helper, they only see what every user sees once a file that a user may change has been read.
+   * The probes for a path that a script names. The privileged helper can read every file.
+   * So after it has read a file that an ordinary user may change (`#distrust`), it only reads world-readable ones.
    */
   get limitedProbes(): Probes {
     return restrictProbes(this.probes, this.#distrust)
@@ -67,7 +68,7 @@ export class BootFiles {
     if (!text.ok || text.value === undefined) return undefined
     for (const line of listPastedLines(decodeBytes(text.value)))
       if (this.pasted.size < max.files) this.pasted.set(`${path}:${line.line}`, line)
-    // Each use makes an object for each line.
+    // A cached text counts again, because each caller parses it again.
     this.#bytes += text.value.length + bytesOfLine * text.value.split('\n').length
     return text.value
   }

@@ -14,7 +14,10 @@ const directory: string = networkDirectories.ifupdown
 /** Matches the file names that run-parts, `source-directory` and the cron of Debian accept. They skip all others. */
 export const plainName = /\/[\w-]+$/
 
-/** Follows the start of ifupdown. `hardware` are the interfaces that udev reports, for allow-hotplug. */
+/**
+ * Records what ifupdown sets up, as effects in `programs`. `hardware` are the interfaces that udev reports, for allow-hotplug.
+ * `isSure` means that the boot certainly reaches a line, and an `obstacle` says why it does not run it.
+ */
 export async function startIfupdown(
   service: BootOrigin,
   hardware: readonly string[],
@@ -43,7 +46,13 @@ export async function startIfupdown(
     const manual: Obstacle | undefined =
       start === undefined && !isStarted ? { reason: 'not automatic', name, detail: 'ifupdown' } : undefined
     const isSure: boolean = service.isSure && (isStarted || manual !== undefined) && !failed.has(name)
-    if (!(await raise(stanza, { ...service, place, isSure, obstacle: service.obstacle ?? manual }, programs)))
+    if (
+      !(await followIfup(
+        stanza,
+        { ...service, place, isSure, obstacle: service.obstacle ?? manual },
+        programs,
+      ))
+    )
       failed.add(name)
   }
 }
@@ -64,7 +73,7 @@ async function readLines(path: string, files: BootFiles, seen: Set<string>): Pro
 }
 
 /** Follows ifup for one stanza. Returns true if all its steps certainly succeed. */
-async function raise(
+async function followIfup(
   { name, method, options }: Stanza,
   origin: BootOrigin,
   programs: Programs,
@@ -92,7 +101,7 @@ async function raise(
       const dotted: Obstacle | undefined = plainName.test(path)
         ? undefined
         : { reason: 'dotted name', name: path }
-      if (ofPackages.test(path)) continue
+      if (packageHooks.test(path)) continue
       const own: BootCall = { ...call, isSure, obstacle: call.obstacle ?? dotted }
       const status = await programs.run([path], own, 'kernel')
       // ifup ends at the first script that fails.
@@ -122,11 +131,12 @@ async function raise(
   return isSure
 }
 
+/** The scripts in if-pre-up.d that create an interface, each with the option of a stanza that makes it do so. */
 const helperOptions: Readonly<Record<string, RegExp>> = {
   bridge: /^bridge[-_]ports$/,
   ifenslave: /^bond[-_](?:slaves|mode)$/,
   vlan: /^vlan[-_]raw[-_]device$/,
 }
 /** The hook scripts of packages. They only set what a stanza specifies, or notify their daemon. */
-const ofPackages =
+const packageHooks =
   /\/(?:bridge|ifenslave|vlan|ip|ethtool|resolved|000resolvconf|chrony|ntpsec-ntpdate|postfix|openssh-server|wpasupplicant)$/

@@ -1,4 +1,7 @@
-/** Follows what systemd-networkd, netplan and NetworkManager set up at boot. */
+/**
+ * Records what systemd-networkd, netplan and NetworkManager set up at boot, as effects in `programs`. It runs none of them.
+ * `isSure` means that the boot certainly makes a change, and an `obstacle` says why it does not.
+ */
 
 import { posix } from 'node:path'
 import { matches } from '#files/glob.ts'
@@ -56,14 +59,14 @@ export async function startNetworkd(
       !/^(?:bridge|bond)$/.test(link.kind ?? '') ||
       attached.includes(link.name) ||
       isYes(findValue(entries, 'Network.ConfigureWithoutCarrier'))
-    // networkd reads its files as a user of its own.
+    // networkd does not run as root. So the file must be world-readable, or have another owner or group than root.
     const about = await files.describe(path)
-    const isOpen: boolean =
+    const isReadable: boolean =
       about.ok && ((about.value.mode & 4) > 0 || about.value.group + about.value.owner > 0)
-    const isUp: boolean = service.isSure && fits(entries, link) === true && isManaged && isOpen
+    const isUp: boolean = service.isSure && fits(entries, link) === true && isManaged && isReadable
     const isSure: boolean = isUp && hasCarrier
     programs.apply([raiseInterface(link.name)], { ...service, place: path, isSure: isUp })
-    // Except on lo, it removes the addresses of others.
+    // Except on lo, networkd removes all addresses (`*`) that others have added before.
     if (link.name !== 'lo' && isManaged && findValue(entries, 'Network.KeepConfiguration') === undefined)
       effects.add([{ kind: 'address', name: '*', value: link.name, isUndone: true }], {
         ...service,
@@ -76,14 +79,14 @@ export async function startNetworkd(
     for (const { key, value, place } of entries)
       if (/Address|Gateway/.test(key)) effects.mention(value, { ...service, place })
   // Usually only root may read the files of netplan. But systemd-networkd shows what it has taken from them.
-  const closed: string[] = [...files.unread.keys()].filter(path => path.includes('netplan'))
+  const unreadable: string[] = [...files.unread.keys()].filter(path => path.includes('netplan'))
   const shown =
-    isGenerated && closed.some(path => path.startsWith('/run/'))
+    isGenerated && unreadable.some(path => path.startsWith('/run/'))
       ? await files.ask('networkctl', '--json=short', 'list')
       : ''
   for (const change of parseNetworkd(shown ?? '') ?? [])
     programs.apply([change], { ...service, place: networkDirectories.netplan })
-  if (isGenerated && shown !== undefined) for (const path of closed) files.unread.delete(path)
+  if (isGenerated && shown !== undefined) for (const path of unreadable) files.unread.delete(path)
 }
 
 /**
@@ -122,6 +125,7 @@ function fits(entries: readonly SystemdEntry[], { name, mac = '', kind }: Interf
   return results.length > 0 && allHold(results)
 }
 
+/** Selects the settings that `readEntry` understands. A gateway in [Route] only counts if all routes are default routes. */
 function listApplied(entries: readonly SystemdEntry[]): SystemdEntry[] {
   const hasOtherRoutes: boolean = entries.some(({ key, value }) =>
     key === 'Route.Destination' ? !value.endsWith('/0') : key === 'Route.Table',

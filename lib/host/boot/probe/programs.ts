@@ -14,7 +14,7 @@ import { type KernelFiles, sysctlConf } from './sysctl.ts'
 import type { Services } from './units.ts'
 
 /** The directories that a reboot empties. */
-const lostPlace = /^\/(?:proc|sys|dev|run|var\/run|var\/lock|tmp)\//
+const emptiedAtBoot = /^\/(?:proc|sys|dev|run|var\/run|var\/lock|tmp)\//
 const systemDirectory = /^(?:\/usr)?\/s?bin$/
 const shells = /^(?:ba|da)?sh$/
 const harmless = /^(?::|true|echo|printf|logger|touch|mkdir|cd|umask|log_\w+_msg)$/
@@ -22,7 +22,9 @@ const maxSteps = 50_000
 
 /**
  * Interprets the commands of a boot without running them.
- * It knows the forms that were tested with a real boot, and only records the words of all others.
+ * It records the effects of the forms that were tested with a real boot, and only mentions the words of all others.
+ * The status of a command is true for success, false for failure, and undefined if only a real boot can show it.
+ * `isSure` of a call means that the boot certainly reaches it, and an `obstacle` says why it does not run it.
  */
 export class KnownPrograms implements Programs {
   readonly effects = new BootEffects()
@@ -53,6 +55,7 @@ export class KnownPrograms implements Programs {
     return new BootScript(this, call, 'sh', []).follow(text)
   }
 
+  /** Follows one command. `runner` says what starts it if it is a script: `kernel`, `caller` (a shell), or `shell` (sh FILE). */
   async run(
     [program = '', ...words]: readonly string[],
     call: BootCall,
@@ -78,9 +81,9 @@ export class KnownPrograms implements Programs {
     return path === false ? false : undefined
   }
 
-  /** Records the changes, and returns whether the kernel accepts them. */
+  /** Records the changes. Returns true if the kernel certainly accepts them. `value` names the interface that a change needs. */
   apply(changes: readonly BootChange[], origin: BootOrigin): BootCommandStatus {
-    const [isReal, added] = [origin.obstacle === undefined, changes.filter(({ isUndone }) => !isUndone)]
+    const [runsAtBoot, added] = [origin.obstacle === undefined, changes.filter(({ isUndone }) => !isUndone)]
     const addresses: BootChange[] = added.filter(({ kind }) => kind === 'address')
     const isPossible: boolean = added.every(
       ({ kind, value }) =>
@@ -92,8 +95,8 @@ export class KnownPrograms implements Programs {
     for (const { kind, name } of added)
       if (kind === 'interface' && origin.isSure && isPossible) this.devices.add(name)
     // `ip address add` fails the second time.
-    const isNew: boolean = addresses.every(({ name }) => !isReal || !this.#added.has(name))
-    if (isReal) for (const { name } of addresses) this.#added.add(name)
+    const isNew: boolean = addresses.every(({ name }) => !runsAtBoot || !this.#added.has(name))
+    if (runsAtBoot) for (const { name } of addresses) this.#added.add(name)
     return (isPossible && isNew && added.length > 0) || undefined
   }
 
@@ -124,7 +127,7 @@ export class KnownPrograms implements Programs {
     return /^-[nz]$/.test(first) ? (second === '') === (first === '-z') : this.testFile(first, second)
   }
 
-  /** Finds the path of a program. Returns false if it does not exist. */
+  /** Finds the path of a program. Returns false if it does not exist, and undefined if that is unknown. */
   async #find(program: string, { environment }: BootCall): Promise<string | false | undefined> {
     const directories: string[] = (environment.get('PATH') ?? '').split(':').slice(0, 20)
     for (const path of program.includes('/')
@@ -170,6 +173,7 @@ export class KnownPrograms implements Programs {
     return { status: await new BootScript(this, call, shell, rest.slice(1)).follow(script) }
   }
 
+  /** Follows a shell script; undefined for any other file. `given` is the shell that a command such as `sh -e FILE` names. */
   async #runScript(
     path: string,
     words: readonly string[],
@@ -226,6 +230,7 @@ export class KnownPrograms implements Programs {
     )
   }
 
+  /** Records the value of a sysctl. Returns true only for a valid value of a key that certainly exists at this moment. */
   #write(key: string, value: string, origin: BootOrigin): BootCommandStatus {
     if (value === '') return undefined
     const isSure: boolean = origin.isSure && !`${key}${value}`.includes(unknown)
@@ -241,5 +246,5 @@ export class KnownPrograms implements Programs {
 }
 
 function isLasting(path: string): boolean {
-  return path.startsWith('/') && !lostPlace.test(path) && !path.includes(unknown)
+  return path.startsWith('/') && !emptiedAtBoot.test(path) && !path.includes(unknown)
 }

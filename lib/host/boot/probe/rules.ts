@@ -13,7 +13,10 @@ const families = [
   { program: 'ip6tables', version: '6', suffix: '6' },
 ] as const
 
-/** Records the firewall rules that a command loads. Returns undefined for any other command. */
+/**
+ * Records the firewall rules that a command loads. Returns undefined for any other command.
+ * `status` is its success, or undefined if that is unknown. A call with an `obstacle` is one that the boot does not run.
+ */
 export async function loadRules(
   name: string,
   words: readonly string[],
@@ -51,6 +54,7 @@ function addRules(
   effects.add([{ kind: 'rules', name: program, value: text }], origin)
 }
 
+/** Reads a file with rules. An unreadable one is only reported, under the topic `firewall`, if the boot loads it. */
 function read(path: string, { obstacle }: BootOrigin, { files }: Programs): Promise<string | undefined> {
   return files.read(path, obstacle === undefined ? 'firewall' : undefined)
 }
@@ -60,12 +64,12 @@ async function loadFile(
   path: string,
   origin: BootOrigin,
   programs: Programs,
-  keeps = false,
+  isNoflush = false,
 ): Promise<void> {
   const exists: BootCommandStatus = await programs.testFile('-e', path)
   if (exists === false) return
   const text = await read(path, origin, programs)
-  const known = exists && text !== undefined ? `${keeps ? keepRules : ''}${text}` : undefined
+  const known = exists && text !== undefined ? `${isNoflush ? keepRules : ''}${text}` : undefined
   addRules(program, known, { ...origin, place: path }, programs)
 }
 
@@ -73,7 +77,7 @@ async function loadNft(path: string, origin: BootOrigin, programs: Programs): Pr
   if ((await programs.testFile('-e', path)) === false) return false
   const text = await readWithIncludes(path, origin, programs, 0)
   const { limitedProbes: probes, deadline } = programs.files
-  // One mistake rejects the whole file. Without root, nft still finds those of the syntax.
+  // One mistake makes nft reject the whole file. `nft --check` finds syntax errors without root too.
   const tested =
     text === undefined ? undefined : await probes.command('nft', ['--check', '--file', path], deadline)
   const isRefused: boolean = tested?.ok === true && /Error: (?!.*not permitted)/.test(tested.value.stderr)

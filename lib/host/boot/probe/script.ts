@@ -12,7 +12,8 @@ const libraries = /^(?:\/usr)?\/lib\/lsb\/init-functions$|^\/etc\/(?:rc\.d\/)?in
 
 /**
  * Follows a shell script with its arguments, but runs nothing.
- * After a condition that it cannot decide, the commands are uncertain.
+ * The status of a statement is true for success, false for failure, and undefined if it is unknown.
+ * `#isSure` is true while the boot certainly reaches the current command. An undecided condition makes it false.
  */
 export class BootScript {
   readonly #programs: Programs
@@ -23,6 +24,7 @@ export class BootScript {
   readonly #functions = new Map<string, ShellStatement>()
   /** The path of the script. undefined for a command line, which has the place of its call. */
   #path: string | undefined
+  /** The positional parameters: $1, $2 and so on. */
   #words: readonly string[]
   #isSure: boolean
   #depth: number
@@ -57,6 +59,7 @@ export class BootScript {
     return this.#isSure || !this.#call.isSure ? status : undefined
   }
 
+  /** Makes all later commands uncertain, because the script may have ended here. */
   #loseTrack(): undefined {
     this.#isSure = false
     this.#mayHaveExited = true
@@ -106,6 +109,7 @@ export class BootScript {
     }
   }
 
+  /** Applies `set -e` to a status: a failure ends the script, and an unknown status may have ended it. */
   #check(status: BootCommandStatus, isTested: boolean): BootCommandStatus {
     if (!this.#isStrict || isTested || this.#end !== undefined) return status
     if (status === false) this.#end = 'exit'
@@ -137,7 +141,7 @@ export class BootScript {
 
   /**
    * Follows statements that may or may not run.
-   * `isFallback` is true if they run after a failure, so that their success is that of both.
+   * `isFallback` is true for the right side of `||`: if that succeeds, the list succeeds whatever the left side has done.
    */
   async #mayRun(
     statements: readonly ShellStatement[],
@@ -183,6 +187,7 @@ export class BootScript {
     const place: string = this.#path === undefined ? this.#call.place : `${this.#path}:${line}`
     const origin: BootOrigin = { ...this.#call, place, isSure: this.#isSure }
     const isDeclared: boolean = /^(?:export|local|readonly)$/.test(raws[0] ?? '')
+    // The number of NAME=value words before the program; -1 if the command only sets variables.
     const count: number = isDeclared ? -1 : raws.findIndex(raw => !/^\w+=/.test(raw))
     const environment = new Map([...this.#exported].map(name => [name, this.#lookUp(name)]))
     for (const raw of count < 0 ? raws.slice(Number(isDeclared)) : raws.slice(0, count)) {
@@ -204,6 +209,7 @@ export class BootScript {
       return true
     }
     const waitsLong: boolean = name === 'sleep' && !/^\d\d?(?:\.\d+)?$/.test(words.join())
+    // A sleep of 100 s or more, and calls nested deeper than 8, make the rest uncertain too.
     if (controlFlowCommands.test(name) || waitsLong || this.#depth > 8) return this.#loseTrack()
     if (name === '.' || (name === 'source' && this.#isBash)) return this.#include(words[0] ?? '', origin)
     const body = this.#functions.get(name)
@@ -238,6 +244,7 @@ export class BootScript {
     return text === undefined ? this.#loseTrack() : this.#enter(this.#words, () => this.follow(text, path))
   }
 
+  /** Follows a function or an included file with these positional parameters. */
   async #enter(words: readonly string[], run: () => Promise<BootCommandStatus>): Promise<BootCommandStatus> {
     const [outer, wasSure] = [this.#words, this.#isSure]
     this.#words = words

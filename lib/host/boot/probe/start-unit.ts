@@ -6,7 +6,7 @@ import type { SystemdUnit } from './units.ts'
 
 export const usualPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
 
-/** Settings that may prevent a start at boot. A start by hand does not show that they succeed then. */
+/** Matches settings that may prevent a start at boot: ExecCondition, and commands that need a file in /run or /tmp. */
 const mayPreventStart =
   /^Service\.(?:ExecCondition=|(?:ExecStartPre=(?!-|\S*(?:mkdir|rm) ).*|ExecStart=)\/(?:run|tmp)\/)/
 
@@ -17,7 +17,11 @@ const fileTests: Readonly<Record<string, string>> = {
   FileIsExecutable: '-x',
 }
 
-/** Records what a unit or an init script does when it starts. */
+/**
+ * Records what a unit or an init script does when it starts, as effects in `programs`. It runs nothing.
+ * `isSure` means that the boot certainly gets there, and an `obstacle` says why it does not. A status of undefined is unknown.
+ * `depth` counts the scripts and units that have led here, and ends a recursion.
+ */
 export async function startUnit(
   name: string,
   from: BootOrigin & { depth: number },
@@ -62,7 +66,7 @@ export async function startUnit(
     programs,
   )
   const [remains, type] = ['RemainAfterExit', 'Type'].map(key => findValue(unit.entries, `Service.${key}`))
-  // systemd stops a unit as soon as its program has ended.
+  // Without RemainAfterExit, systemd runs the stop commands as soon as the program has ended. They may undo its work.
   const stops = isYes(remains) ? (status ? [] : ['ExecStopPost']) : ['ExecStop', 'ExecStopPost']
   if (type !== 'notify') await runCommands(unit, stops, { ...call, isSure: false }, programs)
   const hasCondition: boolean = unit.entries.some(
@@ -72,6 +76,7 @@ export async function startUnit(
     ...origin,
     isSure: origin.isSure && status !== false && !hasCondition,
   })
+  // If the unit or one that it requires has failed in this boot, all that it adds gets the obstacle `failed`.
   if (![name, ...unit.requires].some(each => services.hasFailed(each))) return
   for (const [at, each] of effects.all.slice(first).entries())
     if (!each.isUndone)
@@ -88,7 +93,7 @@ async function runCommands(
   let all: BootCommandStatus = true
   for (const { key, value, place } of keys.flatMap(key => selectEntries(unit.entries, `Service.${key}`))) {
     const [, signs = '', line = ''] = /^([-@:+!]*)(.*)/.exec(value) ?? []
-    // systemd replaces these in ways that the agent does not follow.
+    // The prefixes @ and :, specifiers, escapes and $$ change the command in ways that are not simulated.
     const isSure: boolean = call.isSure && all === true && !/[@:]/.test(signs) && !/[%\\]|\$\$/.test(line)
     const status: BootCommandStatus = await programs.run(
       expandCommand(line, call.environment),
@@ -125,7 +130,7 @@ async function checkConditions(unit: SystemdUnit, programs: Programs): Promise<B
     const test = fileTests[key.replace(/^Unit\.(?:Condition|Assert)/, '')]
     const holds = test && !value.startsWith('|') && (await programs.testFile(test, value.replace(/^!/, '')))
     if (key === 'Unit.ConditionCapability' && value === 'CAP_NET_ADMIN') continue
-    // The last boot shows the others, unless they are about files that a reboot removes.
+    // For a condition that is no plain file test, the result of the last boot counts.
     if (test === undefined || value.startsWith('|'))
       results.push(programs.services.hasMetConditions(unit.name) || undefined)
     else results.push(typeof holds === 'boolean' ? holds !== value.startsWith('!') : undefined)

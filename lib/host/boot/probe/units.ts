@@ -22,8 +22,8 @@ const maxUnits = 2_000
 
 /**
  * The services of a host, and which of them a boot starts.
- * It follows the files, because systemd only knows the units that it has loaded, and counts links in /run.
- * systemd only adds the result of each unit in this boot.
+ * It reads the unit files itself, because systemctl only knows loaded units, and counts links in /run that a reboot removes.
+ * From systemctl it only takes the result of each unit in this boot.
  */
 export class Services {
   /** The units that a boot starts, by their names. */
@@ -99,6 +99,7 @@ export class Services {
     return uniq(names.flat()).filter(name => /[^@]\.service$/.test(name))
   }
 
+  /** Reads a unit with its drop-ins; undefined if it has no file. A link to /dev/null or an empty file masks it. */
   async load(name: string): Promise<SystemdUnit | undefined> {
     if (!this.hasSystemd) return undefined
     const files: BootFiles = this.#files
@@ -141,6 +142,7 @@ export class Services {
       for (const start of unit.starts) queue.add(start)
       if (unit.triggers !== undefined) this.possible.add(unit.triggers)
     }
+    // The pattern matches directories such as x.target.wants and x.device.requires.
     for (const directory of await this.#files.expand('/etc/systemd/system/*.*.*s', 'units'))
       for (const name of await this.#files.list(directory)) this.possible.add(name)
     if (queue.size > maxUnits) this.#files.noteExcess('units', maxUnits, 'enabled units')

@@ -31,6 +31,7 @@ function readPolicy(text: string, hasKeys: boolean) {
     ),
     ...(/\t(?:mark|if_id) /.test(text) ? [unknownCondition] : []),
   ]
+  // `tmpl` demands encryption, unless its level is `use`.
   const drops =
     text.includes(' action block') || (!hasKeys && text.includes('\ttmpl ') && !text.includes('level use'))
   const rule: FirewallRule = {

@@ -289,7 +289,7 @@ function findValue(name: string, options: readonly string[]): string | undefined
 }
 
 function readReversePath(options: readonly string[]): Condition {
-  // Other rules of the checks report a missing route to the clients.
+  // A loose test only fails without any route to the client. Other findings report that, so it never fails here.
   const missing: Condition = options.includes('--loose') ? never : { on: 'reverse path' }
   return options.includes('--invert') ? missing : { ...missing, not: true }
 }
@@ -325,10 +325,10 @@ function readRecent(options: readonly string[], rule: readonly string[]): Condit
   return hits === undefined || !hasPort ? { on: 'listed' } : { on: 'connections', above: Number(hits) - 1 }
 }
 
-const seconds: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600, d: 86_400 }
+const secondsPerUnit: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600, d: 86_400 }
 
 /** `1/min` */
 function readRate(text: string): number {
   const [number = '', unit = 's'] = text.split('/')
-  return Number(number) / (seconds[unit.slice(0, 1)] ?? 1)
+  return Number(number) / (secondsPerUnit[unit.slice(0, 1)] ?? 1)
 }

@@ -146,7 +146,7 @@ export function readAddress(value: unknown): string | undefined {
   return Array.isArray(value.range) ? value.range.join('-') : undefined
 }
 
-function marks(mask: number): Field {
+function markField(mask: number): Field {
   const read = (value: unknown): Condition =>
     typeof value === 'number' ? { on: 'mark', value, mask } : unknownCondition
   return { implied: [], equals: values => anyOf(values.map(read)) }
@@ -174,7 +174,7 @@ const metaFields = new Map<unknown, Field>([
       }),
     ),
   ],
-  ['mark', marks(0xffff_ffff)],
+  ['mark', markField(0xffff_ffff)],
   ['length', numbers('length')],
 ])
 
@@ -193,7 +193,7 @@ function readRoute({ result, flags }: Fields): Field {
   if (result === 'type') return keys === 'daddr' ? texts('place', textIn) : unknownField
   if ((result !== 'oif' && result !== 'check') || (keys !== 'saddr,iif' && keys !== 'saddr'))
     return unknownField
-  // Other rules of the checks report a missing route to the clients.
+  // Without iif, the test only fails if no route leads to the client. Other findings report that, so it never fails here.
   const missing: Condition = keys === 'saddr' ? never : { on: 'reverse path' }
   const read = (value: unknown) =>
     value === false || value === 0 ? missing : value === true ? negate(missing) : unknownCondition
@@ -202,7 +202,7 @@ function readRoute({ result, flags }: Fields): Field {
 
 const transports = /^(?:tcp|udp|udplite|sctp|dccp|icmp|icmpv6|igmp|ah|esp|comp|gre|th)$/
 
-/** Names that nft uses for numbers of ICMP and ICMPv6. The checks follow no packet whose number depends on the family. */
+/** The numbers of the ICMP and ICMPv6 types that sample packets may have. Each of these packets exists in only one family. */
 const types = new Map<unknown, string>([
   ['destination-unreachable', '3'],
   ['packet-too-big', '2'],
@@ -237,7 +237,7 @@ function readMasked([field, mask]: readonly unknown[]): Field {
   const name = isObject(payload) ? `${payload.protocol} ${payload.field}` : undefined
   const [among, bits] = [readFlags(mask), numberIn(mask)]
   if (name === 'tcp flags' && among !== undefined) return flagsAmong(among)
-  if (isObject(meta) && meta.key === 'mark' && bits !== undefined) return marks(bits)
+  if (isObject(meta) && meta.key === 'mark' && bits !== undefined) return markField(bits)
   const { implied } = readField(field)
   if (name !== 'ip frag-off' || bits === undefined || bits > 0x3fff) return { ...unknownField, implied }
   // An ordinary packet is not a fragment.

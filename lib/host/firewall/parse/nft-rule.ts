@@ -18,7 +18,7 @@ export function readRule({ expr, handle, family }: Fields, findNamed: FindNamed)
     const [name = '', content] = (isObject(statement) ? Object.entries(statement)[0] : undefined) ?? []
     if (harmless.includes(name)) continue
     const tests = readTests(name, content, findNamed)
-    // A rule of the check has its conditions before its actions.
+    // The model has all conditions before the actions, so it cannot express a condition after an action.
     if (tests !== undefined && actions.length > 0) actions.push({ do: 'unknown' })
     else if (tests !== undefined) conditions.push(...tests)
     else if (name === 'vmap' && isObject(content) && actions.length === 0)
@@ -81,7 +81,7 @@ function findImplied(content: unknown, family: unknown): Condition | undefined {
   return word === 'icmpv6' || word === 'ip6' ? { on: 'family', values: ['6'] } : undefined
 }
 
-/** Parses a limit for each client: `add @flood { ip saddr limit rate over 100/second }`. */
+/** Parses a limit for each client: `add @flood { ip saddr limit rate over 100/second }`. In the JSON, `inv` means "over". */
 function readMeter({ key, elem, stmt, set }: Fields, findNamed: FindNamed): readonly Condition[] {
   const left = readValue(key ?? elem)
   const isClient = isObject(left) && isObject(left.payload) && left.payload.field === 'saddr'
@@ -89,6 +89,7 @@ function readMeter({ key, elem, stmt, set }: Fields, findNamed: FindNamed): read
   // The set itself may have a limit for each element.
   if (!isClient || others.length > 0 || findNamed(`statements of ${set}`) !== undefined)
     return [unknownCondition]
+  // Keep only the condition that the key implies: `ip saddr` implies IPv4.
   const family = readCondition({ left }, findNamed).slice(0, -1)
   if (own === undefined) return family
   const { limit, 'ct count': count } = isObject(own) ? own : ({} as Fields)

@@ -31,13 +31,14 @@ export interface ParsedNftRuleset {
   readonly foreign: readonly string[]
   /** The tables with matches or targets of iptables, of which nft shows only the name. */
   readonly opaque: readonly string[]
-  /** Rules that may keep ARP quiet for a VIP, in place of sysctls. */
+  /** Rules that may suppress ARP for a VIP, in place of sysctls. */
   readonly arpRules: readonly ArpRule[]
 }
 
 /** Parses the output of `nft -j list ruleset`, or of a part of it (libnftables-json(5)); undefined for any other text. */
 export function parseNftRuleset(text: string): ParsedNftRuleset | undefined {
   const chains: Fields[] = []
+  // The named objects, by table and name: `ip filter @SET`, `… statements of @SET`, `… limit NAME`, and `… flags` of the table.
   const sets = new Map<string, unknown>()
   const withMatches = new Set<string>()
   const arpRules: Fields[] = []
@@ -68,11 +69,12 @@ export function parseNftRuleset(text: string): ParsedNftRuleset | undefined {
   }
 }
 
+/** Selects the chains that must be read from nft, because iptables-save has not shown them. */
 function selectUnshown(chains: readonly Fields[], shown: ReadonlySet<string>): Fields[] {
   const isShown = (chain: Fields) => shown.has(`${tableOf(chain)} ${textIn(chain.name)}`)
   const replaced = new Set(chains.filter(isShown).map(tableOf))
   const rest = new Set(chains.filter(chain => chain.hook !== undefined && !isShown(chain)).map(tableOf))
-  // The other chains of a table may jump to one that was shown.
+  // While a table has an unshown base chain, all its regular chains stay, because that chain may jump to them.
   return chains.filter(
     chain =>
       !replaced.has(tableOf(chain)) ||
@@ -108,9 +110,9 @@ function isCounting(statements: unknown): boolean {
   return listOf(statements).every(each => isObject(each) && 'counter' in each)
 }
 
-/** Returns the condition under which a packet enters a base chain. */
+/** Returns the condition under which a packet enters a base chain; undefined if all do. `flags` are those of its table. */
 function readReach({ family, table, hook, dev }: Fields, flags: unknown): Condition | undefined {
-  // nft 1.0.6 prints a random value in place of a single flag. It may be dormant, but firewalld only sets owner.
+  // nft 1.0.6 prints a random value in place of a single flag. That may be `dormant` (table off), except with firewalld.
   const names = listOf(flags)
   const isKnown = names.length > 0 && names.every(name => name === 'owner' || name === 'persist')
   if (flags !== undefined && !isKnown && table !== 'firewalld') return unknownCondition

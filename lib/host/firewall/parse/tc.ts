@@ -25,15 +25,17 @@ export function parseTcFilters(text: string, device: string, name: 'ingress' | '
   }
 }
 
+/** Converts one filter into a rule. `link` is the condition for its interface. An unknown filter may do anything. */
 function readFilter(filter: string, link: Condition): FirewallRule | undefined {
   const [head = '', ...lines] = filter.trimEnd().split('\n')
   const [, protocol = '', preference, kind = ''] = /protocol (\S+) pref (\d+) (\S+)/.exec(head) ?? []
-  // The other entries are titles, and those of other chains need a rule that leads there.
+  // An entry without handle or order is only a title. A filter outside chain 0 only runs if another one leads there.
   if (!/ (?:handle|order) /.test(head) || / chain [1-9]/.test(head)) return undefined
   const families = { ip: ['4'], ipv6: ['6'], all: ['4', '6'] }[protocol] ?? []
   const keys = lines
     .filter(line => /^ {2}(?!not_in_hw|in_hw|skip_|eth_type)\S/.test(line))
     .map(line => line.trim())
+  // The hash tables of u32 from 800 on are root tables. Packets only reach the others through a link.
   const isKnown = ['flower', 'matchall'].includes(kind) || (kind === 'u32' && / key ht 8\w\w /.test(head))
   const isRandom = /random type (?!none)\S+ drop/.test(filter)
   const actions = filter.match(/action order .*/g) ?? []
@@ -70,6 +72,7 @@ function readKey(key: string): Condition {
 /**
  * Parses a key of u32, which compares four bytes of the headers:
  * `match c000020a/ffffffff at 16`. undefined if every packet matches.
+ * The offsets in IPv4 are 8 for the protocol, 12 for the source, 16 for the destination, and 20 for both ports.
  */
 function readBytes(key: string, protocol: string): Condition | undefined {
   const [, digits = '', mask = '', at] = /^match (\w{8})\/(\w{8}) at (\d+)$/.exec(key) ?? []

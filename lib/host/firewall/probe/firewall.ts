@@ -40,7 +40,7 @@ export async function readFirewall(
   const shown = new Set<string>()
   for (const family of [4, 6] as const) {
     const prefix = family === 4 ? 'ip' : 'ip6'
-    // Many hosts have iptables for nftables, but not nft.
+    // iptables-nft is needed if nft is not installed, or if nft lists tables that iptables has made (`foreign`).
     const needsNft = nft?.ok === false || listed?.foreign.some(each => each.startsWith(`${prefix} `)) === true
     if (family === 6 && !usesIpv6 && !needsNft) continue
     const read = await readIptables(family, needsNft, probes, deadline)
@@ -80,7 +80,7 @@ async function findNftGap(
     const hint = await adviseInstall('nft', probes)
     return failure('missing', 'the kernel may have rules of nftables, but nft is not installed', hint)
   }
-  // Single chains may come and go between the two programs.
+  // `opaque` tables have rules that only iptables-save shows. One shown chain is enough: chains may change between the calls.
   const lost = listings
     .flatMap(({ opaque }) => opaque)
     .filter(table => !shown.values().some(chain => chain.startsWith(`${table} `)))
@@ -192,7 +192,7 @@ async function askNft(
 /** What one of the programs `iptables-save`, `iptables-legacy-save` and `iptables-nft-save` has printed. */
 interface IptablesSaveOutput {
   readonly command: string
-  /** The variant of iptables. Undefined if the usual program does not show it. */
+  /** The variant of iptables. Undefined if plain `iptables-save` does not show it. */
   readonly variant: IptablesVariant | undefined
   readonly ruleset: Ruleset
   /** True if the program has skipped chains that only nft can show. */
@@ -208,8 +208,8 @@ interface IptablesReading {
 }
 
 /**
- * Reads the rules of both variants of iptables, each once. The usual program is one of them.
- * The other one has a name of its own. `needsNft` is true if the kernel may have rules of iptables-nft.
+ * Reads the rules of both variants of iptables, each once. Plain `iptables-save` (`usual`) shows one of them, and
+ * `iptables-nft-save` or `iptables-legacy-save` the other. `needsNft` is true if the kernel may have rules of iptables-nft.
  */
 async function readIptables(
   family: 4 | 6,
@@ -222,7 +222,7 @@ async function readIptables(
   if (!needsNft && tables?.length === 0) return success({ saves: [], gaps: [] })
   const first = await askSave(`${program}-save`, program, family, probes, deadline)
   if (!first.ok && first.kind !== 'missing') return first
-  // Each variant would show the legacy rules, or warn about them.
+  // An empty output proves that there are no legacy rules: each variant would show them, or warn about them.
   if (!needsNft && tables === undefined && first.ok && isEmpty(first.value))
     return success({ saves: [first.value], gaps: [] })
   const usual = first.ok ? await addVariant(first.value, program, probes, deadline) : undefined

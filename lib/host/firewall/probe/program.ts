@@ -28,7 +28,8 @@ export async function runFirewallProgram<T>(
   const [program = '', ...argv] = words
   const command = words.join(' ')
   const answer = await runPrivileged(program, argv, probes, deadline)
-  // A line for sudoers allows only the first of several programs.
+  // The hint in `answer` allows only this one program in sudoers, so the general one comes first.
+  // With `confined` (NoNewPrivileges), the hint of the failure stays as it is.
   if (!answer.ok && answer.kind === 'denied' && answer.cause !== 'confined')
     return { ...answer, hint: [...advisePermissions(), ...(answer.hint ?? []).map(orElse)] }
   if (!answer.ok) return answer

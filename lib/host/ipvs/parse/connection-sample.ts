@@ -27,10 +27,13 @@ export interface ConnectionFingerprint {
 export interface ConnectionSample {
   /** The connections. Absent if there are too many. */
   readonly prints?: readonly ConnectionFingerprint[]
+  /** The share of the established connections that are idle, from 0 to 1. */
   readonly idleShare: number
   /** The number of connections that ended on this director some seconds ago. */
   readonly ended: number
+  /** The number of closing connections that the sync daemon has copied from another director. */
   readonly endedCopies: number
+  /** For each real server: its persistent clients with the longest time left (`remembered`), and its UDP entries (`flows`). */
   readonly remembered: readonly (readonly [address: string, clients: number, seconds: number])[]
   readonly flows: readonly (readonly [address: string, entries: number])[]
 }
@@ -106,6 +109,7 @@ function measureSilence(all: readonly IpvsConnection[]): (connection: IpvsConnec
   for (const [state, own] of Map.groupBy(all, connection => connection.state)) {
     const max = findMax(own, ({ left }) => left)
     const usual = Object.hasOwn(usualTimeouts, state) ? (usualTimeouts[state] ?? 0) : 0
+    // A time left just below the default timeout confirms that default. Otherwise round it up to 10 s.
     timeouts.set(state, max > 0.85 * usual && max <= usual ? usual : Math.ceil(max / 10) * 10)
   }
   return ({ state, left }) => (timeouts.get(state) ?? left) - left

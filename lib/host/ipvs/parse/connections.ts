@@ -60,6 +60,7 @@ export function estimateStateTimeouts(connections: readonly IpvsConnection[]): R
   return new Map(
     [...longest].map(([state, left]) => {
       const usual = defaultStateTimeouts[state] ?? left
+      // Only two timeouts can be changed. Their default counts if the youngest connection is at most a minute below it.
       const isUsual =
         !['ESTABLISHED', 'FIN_WAIT'].includes(state) ||
         (left <= usual && left > Math.max(usual / 2, usual - 60))

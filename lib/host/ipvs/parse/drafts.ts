@@ -26,7 +26,7 @@ export function addServer(draft: ServiceDraft, server: TableServer): void {
   throw new TableError(`real server ${key} ${families}, which only a tunnel allows`)
 }
 
-/** The finished virtual servers by their keys. */
+/** Returns the finished virtual servers by their keys. A mark whose family no line has shown gets `familyAssumed`. */
 export function finishDrafts(drafts: readonly ServiceDraft[]): Table['services'] {
   const certain = drafts.filter(({ familyUnknown }) => familyUnknown !== true)
   const taken = new Set(certain.map(({ service }) => formatService(service)))

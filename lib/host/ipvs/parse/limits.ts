@@ -1,3 +1,5 @@
+/** Parses the settings of IPVS that only ipvsadm shows: timeouts, connection thresholds and sync daemons. */
+
 /** The names of the timeouts, in the order of `ipvsadm --set`. */
 export const timeoutNames = ['tcp', 'tcpfin', 'udp'] as const
 

@@ -47,6 +47,7 @@ export function* readOptions(words: readonly string[], operands: string[]): Gene
         throw new OptionError(`unknown option ${quote(word)}`)
       rest = rest.length > length ? rest.slice(length).replace(/^=/, '') : undefined
       if (!hasValue) yield [name]
+      // The value of -p is optional.
       else if (rest === undefined && name === '-p' && (words[at] ?? '-').startsWith('-')) yield [name]
       else {
         const value: string | undefined = rest ?? words[at++]

@@ -23,7 +23,7 @@ export interface IpvsadmRule {
 
 const ofService: string = '-t -s -p -M -o --pe -b'
 const ofServer: string = '-t -r -g -w -x -y --tun-type --tun-port --tun-nocsum --tun-csum --tun-remcsum'
-/** The commands that ipvsadm continues after, and their options. */
+/** The commands that a rules file may have, each with its allowed options. `-t` and `-g` stand for their `alternatives` too. */
 const commands: ReadonlyMap<string, readonly string[]> = new Map(
   Object.entries({
     '-A': ofService,
@@ -88,7 +88,10 @@ interface ParsedRuleOptions {
   granularity?: number
 }
 
-/** Parses one ipvsadm rule; undefined for an empty line. Throws a TableError if the meaning of the line is unclear. */
+/**
+ * Parses one ipvsadm rule; undefined for an empty line. Throws a TableError if the meaning of the line is unclear.
+ * A mistake that leaves the meaning clear goes to `context.refuse`, which throws only if the caller is strict.
+ */
 export function readRule(line: string, context: RuleContext): IpvsadmRule | undefined {
   // config_stream.c skips this word wherever it stands.
   const words: string[] = splitWords(line.replaceAll('\r', ' ')).filter(word => word !== 'ipvsadm')
@@ -112,7 +115,7 @@ export function readRule(line: string, context: RuleContext): IpvsadmRule | unde
   const { given, service, endpoint } = values
   for (const [key, [name]] of given)
     if (key !== command && !allowed.includes(key)) context.refuse(`${command} has no option ${name}`)
-  // A large table has many rules, and most have none of these options.
+  // Conflicts are only tested where they can occur, to save time with a large table.
   for (const options of command === '-L' || given.has('--tun-type') ? conflicts : []) {
     const [one, other] = options.filter(option => given.has(option))
     if (other !== undefined) context.refuse(`${one} and ${other} exclude each other`)

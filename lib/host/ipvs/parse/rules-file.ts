@@ -73,6 +73,7 @@ export function parseRulesFile(text: string, host: RulesHost, byShell = false): 
   // The table has these virtual servers, but the kernel has refused them.
   const refused = new Set<string | undefined>()
   const problems = new Map<RulesProblem['effect'], RulesProblem>()
+  // Set at the line where ipvsadm stops: the virtual servers that have real servers by then. Later lines only fill `table`.
   let servedAtStop: ReadonlySet<string> | undefined
   let isComplete = true
   let mistakes = 0
@@ -88,6 +89,7 @@ export function parseRulesFile(text: string, host: RulesHost, byShell = false): 
     if (written.startsWith('#') || written === '\n') continue
     const line: string = written.slice(0, maxLineLength).replace('\n', '')
     if (byShell && harmlessCommand.test(removeShellSyntax(line).trim())) continue
+    // First parse the line as ipvsadm does. If that fails, parse a repaired line leniently, to learn what the author meant.
     let rule = servedAtStop ? undefined : tryRule(byShell ? removeShellSyntax(line) : line, host, true)
     if (rule instanceof TableError || servedAtStop) {
       const error = rule

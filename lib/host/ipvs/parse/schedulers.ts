@@ -1,6 +1,6 @@
 /**
  * The properties of an IPVS scheduler, as in net/netfilter/ipvs of Linux.
- * A scheduler without any skips real servers that are full or have weight 0.
+ * A scheduler without any of these properties skips real servers that are full or have weight 0.
  */
 export interface Scheduler {
   /** A hash of this address chooses the real server. If that one is full or has weight 0, the kernel refuses the client. */

@@ -8,7 +8,7 @@ import type { LineMark } from '#data/mark.ts'
 import type { Model, Origin, RealServer, VirtualServer, VirtualServerTarget } from '#keepalived-conf/model.ts'
 import type { TableServer, TableService } from './table.ts'
 
-/** Converts one virtual server. `file` is the path of the rules file, or of the kernel's table. */
+/** Converts one virtual server. `origin` says whether it is from the kernel's table or a rules file. `file` is that path. */
 export function toVirtualServer(entry: TableService, origin: Origin, file: string): VirtualServer {
   const { service, scheduler, flags = [], onePacket = false, persistence } = entry
   const mark: LineMark = { file, line: 0, column: 0, length: 0 }
@@ -31,7 +31,7 @@ export function toVirtualServer(entry: TableService, origin: Origin, file: strin
     flags,
     method: realServers[0]?.method ?? 'DR',
     onePacket,
-    // The table has the timeout in jiffies.
+    // The table has the timeout in jiffies, not in seconds, so 0 replaces it.
     persistence: persistence && (origin === 'table' ? { ...persistence, timeout: 0 } : persistence),
     quorum: 1,
     hysteresis: 0,
@@ -68,7 +68,7 @@ function toRealServer(server: TableServer, origin: Origin, mark: LineMark): Real
     port,
     method,
     tunnel: isPlain ? undefined : tunnel,
-    // In the table, weight 0 is the only sign of a failed health check.
+    // In the table, weight 0 may only mean a failed health check. So the configured weight counts as at least 1.
     weight: origin === 'table' ? Math.max(1, weight) : weight,
     dynamicWeight: origin === 'table',
     inhibitOnFailure: false,

@@ -54,7 +54,7 @@ export async function readIpvsLimits(
   const ask = async <T>(question: IpvsadmQuery, parse: (text: string) => T | undefined) => {
     const output = await queryIpvsadm(question, [], probes, deadline)
     if (output.ok) return parse(output.value)
-    // The check runs this because of --firewall, and reports the missing permission together with the firewall.
+    // A missing permission is no gap here: the check only asks with --firewall, and reports it together with the firewall.
     if (output.kind !== 'denied') noteGap(formats[question], output, probes)
     return undefined
   }

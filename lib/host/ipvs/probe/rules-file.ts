@@ -63,7 +63,7 @@ export async function readRules(
   const byShell: boolean = isScript(path, text) && !Object.values<string>(rulesFiles).includes(path)
   const schedulers: string[] = uniq(live.map(({ scheduler }) => scheduler))
   const parse = (host: RulesHost): ParsedRulesFile => parseRulesFile(text, { ...host, schedulers }, byShell)
-  // The first pass collects the names. Most files have none.
+  // The first pass only collects the host and port names, and returns dummy values for them. Most files have none.
   const [hosts, ports] = [new Set<string>(), new Set<string>()]
   const first: ParsedRulesFile = parse({
     findHost: name => hosts.add(name) && '192.0.2.1',
@@ -92,7 +92,7 @@ export async function readRulesModel(
   return rules && (explainIncomplete(rules) ?? success(toModel(rules.virtualServers)))
 }
 
-/** Reads /etc/services, and resolves the host names. A slow name server leaves most of the time to the check. */
+/** Reads /etc/services, and resolves the host names. That may take a fifth of the remaining time, at most `maxLookupSeconds`. */
 async function lookUp(
   hosts: ReadonlySet<string>,
   probes: RulesProbes,

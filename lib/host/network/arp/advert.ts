@@ -17,8 +17,8 @@ export interface Advert {
 }
 
 /**
- * Returns the arguments of tcpdump for whole adverts of both families, without names and times. sudo lets a user join words.
- * So no number comes before the filter, and the brackets make a part of it invalid.
+ * Returns the arguments of tcpdump for whole adverts of both families, without names and times. sudoers compares the joined
+ * arguments, so a user can split them anew. So no number precedes the filter, and the brackets make a part of it invalid.
  */
 export function tcpdumpArguments(device: string): string[] {
   return ['-n', '-l', '-e', '-t', '-v', '-i', device, ...'(ip proto 112 or ip6 proto 112)'.split(' ')]

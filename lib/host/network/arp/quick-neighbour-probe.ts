@@ -66,6 +66,7 @@ async function runAtOnce(
     const run = await probes.command(program, argv, deadline)
     return run.ok ? run.value.stdout : ''
   }
+  // `helper` is set in the privileged helper, which has a call for exactly three parallel runs.
   const outputs: string[] =
     count === 3 && probes.helper !== undefined
       ? await probes.helper.runThrice([program, ...argv], deadline)

@@ -41,7 +41,7 @@ export async function findArping(
   if (!version.ok) return withPackage(version, 'arping', probes)
   const printed: string = `${version.value.stdout}\n${version.value.stderr}`
   const release = parseIputilsVersion(printed)
-  // ping has such a version too.
+  // ping of iputils prints the same version, so the name must be there too.
   if (release === 'iputils' && /^arping\b/m.test(printed)) return success({ program, kind: release })
   const help = await probes.command(program, ['-h'], deadline)
   if (!help.ok) return help
@@ -70,7 +70,10 @@ async function adviseIputils(probes: NeededProbes): Promise<Hint> {
   ]
 }
 
-/** Sends ARP requests for an address and collects all replies. No reply is a result, not a failure. */
+/**
+ * Sends ARP requests for an address and collects all replies. No reply is a result, not a failure.
+ * A `quiet` request is sent from 0.0.0.0. `gap` of the result says why replies may be missing.
+ */
 export async function probeArp(
   { program, kind }: Arping,
   request: ArpingRequest,
@@ -78,14 +81,14 @@ export async function probeArp(
   deadline: Deadline,
 ): Promise<Outcome<ArpRound>> {
   const answer = await runRaw(program, arpingArguments(kind, request), probes, deadline)
-  const isAnnounced = answer.ok && hasAnnounced(answer.value.stdout)
-  if (isAnnounced && request.quiet) {
+  const isSentFromTarget = answer.ok && hasAnnounced(answer.value.stdout)
+  if (isSentFromTarget && request.quiet) {
     const text = `${program} sent its requests from ${request.address} itself, so no other owner answers`
     return failure('malformed', text, await adviseIputils(probes))
   }
   const round = readAnswer(answer, parseArping, program, request.interface)
   // The address has just arrived on this host, so the kernel has chosen it as sender. The caller must repeat the probe.
-  if (isAnnounced && round.ok) return success({ ...round.value, gap: 'output' })
+  if (isSentFromTarget && round.ok) return success({ ...round.value, gap: 'output' })
   const hasEndedEarly = round.ok && round.value.replies > 0 && endsAtFirstAnswer(kind, request)
   return hasEndedEarly ? success({ ...round.value, gap: 'first-answer' }) : round
 }
@@ -154,8 +157,8 @@ function readAnswer(
     printed && (cut || signal !== undefined) ? { ...printed, gap: 'output' } : printed
   const isSilence = heard?.gap === undefined && (heard?.sent ?? 0) > 0
   if (heard !== undefined && (heard.replies > 0 || isSilence)) return success(heard)
-  const trouble = explainArpFailure(`${stderr}\n${stdout}`, device)
-  if (trouble !== undefined) return failure(kinds[trouble.kind], trouble.text)
+  const explained = explainArpFailure(`${stderr}\n${stdout}`, device)
+  if (explained !== undefined) return failure(kinds[explained.kind], explained.text)
   // arping and ndisc6 also end with an error if no host answers.
   if (stdout === '' || stderr !== '') return explainExit(program, answer.value)
   return failure('malformed', `the output of ${program} has an unknown format: ${redactToolMessage(stdout)}`)

@@ -112,7 +112,7 @@ export function ownMacsOf(interfaces: readonly Interface[]): string[] {
   return uniq(macs.filter(mac => mac !== loopbackMac && readVirtualMac(mac) === undefined))
 }
 
-/** Returns the links of all bonds that still work. Other rules report a bond without any link. */
+/** Returns the members of all bonds that are still running. Other findings report a bond that is down. */
 export function listBonded(interfaces: readonly Interface[]): BondedLink[] {
   const working = new Set(interfaces.flatMap(link => (isRunning(link) ? link.name : [])))
   return interfaces.flatMap(({ bonded }) => (bonded !== undefined && working.has(bonded.bond) ? bonded : []))

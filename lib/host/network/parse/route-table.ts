@@ -40,21 +40,21 @@ export function parseRoutes4(text: string): MatchedRoute[] {
 /** RTF_REJECT of linux/route.h. */
 const reject = 0x200
 /** RTF_LOCAL and RTF_ANYCAST of linux/ipv6_route.h: addresses of this host. */
-const own = 0x8010_0000
+const ownAddressFlags = 0x8010_0000
 
 /** Parses `/proc/net/ipv6_route` (rt6_info_route in ip6_fib.c), without multicast and without the addresses of this host. */
 export function parseRoutes6(text: string): MatchedRoute[] {
   const lines = text.matchAll(
     /^([\da-f]{32}) ([\da-f]{2}) [\da-f]{32} [\da-f]{2} ([\da-f]{32}) [\da-f]{8} [\da-f]{8} [\da-f]{8} ([\da-f]{8}) +(\S+)\n/gm,
   )
-  // Each interface has a route to fe80::/64.
+  // The formatted networks are cached, because each interface has a route to fe80::/64.
   const networks = new Map<string, string>()
   const routes = lines.flatMap(
     ([, digits = '', length = '', gateway = '', flags = '', device = '']): MatchedRoute[] => {
       const [prefix, bits] = [Number.parseInt(length, 16), Number.parseInt(flags, 16)]
       const isDropped = (bits & reject) !== 0
-      // The kernel ends its table with a route for everything that has no other one.
-      if ((bits & own) !== 0 || digits.startsWith('ff') || (prefix === 0 && isDropped)) return []
+      // A default route that drops packets is skipped: the kernel ends each table with one.
+      if ((bits & ownAddressFlags) !== 0 || digits.startsWith('ff') || (prefix === 0 && isDropped)) return []
       const network = networks.getOrInsertComputed(
         `${digits}${length}`,
         () => networkOf((digits.match(/.{4}/g) ?? []).join(':'), prefix) ?? '',

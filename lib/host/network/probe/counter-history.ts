@@ -10,7 +10,7 @@ import { openStored } from '#state/stored-file.ts'
 import { storedFiles } from '#state/stored-files.ts'
 import { readUptime } from '#system/probe/processes.ts'
 
-/** A bucket is current if it has ended within so many seconds. That of the run a minute ago is not. */
+/** A rise or a time bucket is current if it has ended within so many seconds. What the run a minute ago has seen is not. */
 export const presentSeconds: number = 55
 
 /** The rise of a counter: `by` within the last `seconds`. */
@@ -38,7 +38,7 @@ type Stored = readonly [name: string, value: number, steps: readonly Step[]]
 const ofKernel: CounterFile = { name: 'counters', keptMs: 900_000 }
 const maxSteps = 100
 
-/** Returns the counters that have risen lately. The first run finds none, and neither does the first one after a reboot. */
+/** Returns the counters that have risen within `keptMs`. The first run finds none, and neither does the first after a reboot. */
 export async function findRises(
   read: () => Promise<ReadonlyMap<string, number>>,
   probes: Probes,
@@ -98,7 +98,7 @@ export async function mayBeRising(
   probes: Probes,
   deadline: Deadline,
 ): Promise<boolean> {
-  // The clock always rises, so it shows whether there was an earlier run.
+  // The clock is saved as a second counter. It always rises, so its rise shows that there was an earlier run.
   const counters = new Map(Object.entries({ errors, clock: deadline.today() }))
   const rises = await findRises(async () => counters, probes, deadline, { name, keptMs: 60_000 })
   return !rises.has('clock') || rises.has('errors')

@@ -29,7 +29,7 @@ export interface FirstHop {
   readonly ownLink?: string
   /** True if the address answers ping on `ownLink`, but not by the route. */
   readonly answersDirectly?: boolean
-  /** Set if packets for the address do not even reach the interface. */
+  /** Set if this host itself stops the packets for the address before they reach the interface, as a firewall does. */
   readonly isHeld?: true
   /** The MAC addresses that answer ARP, if the neighbour entry is permanent. Missing if this user may not send ARP requests. */
   readonly macs?: readonly string[]
@@ -90,6 +90,7 @@ export async function findFirstHop(
   }
   if (neighbour?.mac === undefined) return hop
   const isFixed = isPermanent(neighbour.state)
+  // `isKnownStale`: the entry is known to be wrong. An ARP request would correct it, and so hide the fault from the next run.
   if (!isFixed && (gateway !== undefined || scope === 'this host' || (await probes.isKnownStale?.(address))))
     return hop
   const macs = await probeNeighbourMacs(neighbour, probes, deadline)
@@ -99,7 +100,7 @@ export async function findFirstHop(
 }
 
 /** Seconds within which a neighbour entry counts as recently updated. This is longer than a snapshot takes. */
-const lately = 3
+const recentSeconds = 3
 
 /**
  * True if the neighbour entry is missing or has been stale for a while.
@@ -110,7 +111,7 @@ function isUnused(neighbour: Neighbour | undefined): boolean {
   if (neighbour === undefined) return true
   // Two hosts that claim the address renew the entry all the time, whatever this host sends.
   const { state, updated = Infinity } = neighbour
-  return state === 'STALE' && updated > lately
+  return state === 'STALE' && updated > recentSeconds
 }
 
 function needsNeighbours({ flags }: Interface): boolean {

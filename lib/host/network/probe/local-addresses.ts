@@ -71,7 +71,7 @@ async function readNetworks(family: 4 | 6, probes: Pick<Probes, 'readFile' | 'no
   return networks
 }
 
-/** Caches the parsed routes of a file, because many checks may get the same bytes: see `sharedRoutes`. */
+/** Caches the parsed routes of a file. The checks of one cluster run may all get the same buffer from `readFile`. */
 const parsed = new WeakMap<Buffer, Network[]>()
 
 function selectCovered(addresses: readonly string[], networks: readonly Network[]): string[] {

@@ -23,7 +23,7 @@ export function readNetworkSysctls(links: readonly string[], usesIpv6: boolean):
     const hasLinks: boolean = /\.(?:conf|neigh)$/.test(prefix)
     for (const entry of attempt(() => readdirSync(path, { withFileTypes: true })) ?? []) {
       const name: string = `${prefix}.${entry.name.replaceAll('.', '/')}`
-      // The limits of the table of neighbours only exist there.
+      // Beside `links`, read conf/all and neigh/default. Only the latter has the limits of the neighbour table.
       const common: string = prefix.endsWith('.neigh') ? 'default' : 'all'
       if (hasLinks ? entry.name !== common && !links.includes(entry.name) : skipped.test(entry.name)) continue
       if (entry.isDirectory()) readDirectory(`${path}/${entry.name}`, name)
@@ -38,6 +38,7 @@ export function readNetworkSysctls(links: readonly string[], usesIpv6: boolean):
     }
   }
   readDirectory('/proc/sys/net', 'net')
+  // These two are aliases of net.netfilter.nf_conntrack_max and net.ipv4.ip_forward.
   values.delete('net.nf_conntrack_max')
   values.delete('net.ipv4.conf.all.forwarding')
   return values

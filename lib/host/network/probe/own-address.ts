@@ -35,7 +35,7 @@ export async function findOwnAddresses(
   const addresses = asked.filter(each => parseAddress(each) !== undefined && !isLoopbackAddress(each))
   const local = await selectLocal(addresses, probes)
   if (local.length === 0) return new Map()
-  // Hardly any check needs it.
+  // The module is loaded late, because few checks get this far.
   const { readInterfaces } = await import('./iproute.ts')
   const interfaces = await readInterfaces(probes, deadline)
   return new Map(interfaces.ok ? local.map(each => [each, describe(each, interfaces.value)]) : [])

@@ -12,7 +12,7 @@ const searchMs = 3_100
 
 /**
  * Returns a function that examines the first hop to a target that may not respond.
- * That takes a second, so a check in a hurry starts it during the last second of its pings.
+ * That takes a second. So a check that may end waits early (`isHurried`) starts it after `searchMs` without a response.
  * `answer` ends when the target has responded, or has had all its time.
  */
 export function prepareFirstHop(

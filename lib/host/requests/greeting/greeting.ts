@@ -18,7 +18,7 @@ const protocols: readonly { readonly begins: RegExp; readonly ends: RegExp; read
 /** The number of bytes needed to distinguish the protocols. */
 const minGreetingBytes = 5
 
-/** Returns what to send after a greeting; undefined while it is incomplete. A server with an unknown greeting gets nothing. */
+/** Returns what to send after a greeting; undefined while it is incomplete. For an unknown greeting, `{}` means: only close. */
 export function replyToGreeting(heard: Buffer): ClientTurn | undefined {
   if (heard.length < minGreetingBytes) return heard.includes('\n') && !heard.includes(0) ? {} : undefined
   if (isMysql(heard)) return replyToMysql(heard)

@@ -44,6 +44,7 @@ export class HandshakeConnection {
    * asks for the password itself. This is the result of the handshake.
    */
   distrust: Failure | undefined
+  /** The message that logs out. `leave` sends it before it closes the connection. */
   lastWords: string | undefined
   /** The time that this host needed to prepare TLS. */
   ownMs: number = 0
@@ -82,6 +83,7 @@ export class HandshakeConnection {
     })
   }
 
+  /** Adds the health of the database, from `ask`, to a successful result. If `ask` takes too long, the health is `isUnread`. */
   async addCondition(
     standing: HandshakeResult,
     ask: () => Promise<DatabaseHealth>,
@@ -150,6 +152,7 @@ export class HandshakeConnection {
     return stream
   }
 
+  /** Closes the connection. If the check has sent nothing, `hangUp` first says what the protocol of the server expects. */
   leave(): void {
     if (this.#state === 'silent') hangUp(this.#socket, { ...this.target, tls: undefined }, this.heard)
     else closeCleanly(this.#socket, this.lastWords)

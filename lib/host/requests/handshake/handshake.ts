@@ -18,51 +18,55 @@ import { runRedisHandshake } from './redis.ts'
 const dialogues: Readonly<
   Record<
     HandshakeProtocol,
-    (line: HandshakeConnection, exchange: HandshakeRequest) => Promise<HandshakeResult>
+    (session: HandshakeConnection, request: HandshakeRequest) => Promise<HandshakeResult>
   >
 > = {
   postgresql: runPostgresqlHandshake,
   mysql: runMysqlHandshake,
   redis: runRedisHandshake,
-  smtp: line => line.read(heard => readSmtpGreeting(heard, line.ownAddress)),
+  smtp: session => session.read(heard => readSmtpGreeting(heard, session.ownAddress)),
 }
 
+/** Connects and runs the handshake. `standing` says whether the server serves clients. Another protocol is a failure. */
 export async function runProtocolHandshake(
   target: Target,
-  exchange: HandshakeRequest,
+  request: HandshakeRequest,
   deadline: Deadline,
 ): Promise<Outcome<Timed & { readonly connection: ConnectionFacts; readonly standing: HandshakeResult }>> {
-  const { protocol, password } = exchange
+  const { protocol, password } = request
   // Loading a client library takes longer than most responses, so it must not count as the time of the server.
   if (protocol === 'postgresql' && password !== undefined) await import('pg')
   if (protocol === 'mysql' && (password ?? target.tls) !== undefined) await import('mysql2')
+  // These two protocols negotiate TLS inside their handshake.
   const startsPlain: boolean = protocol === 'postgresql' || protocol === 'mysql'
   const first: Target = startsPlain ? { ...target, tls: undefined } : target
   const opened = await connect(first, deadline)
   if (!opened.ok) return opened
   const { connectMs, tlsMs = 0 } = opened.value.facts
   const began: number = deadline.elapsed()
-  const line = new HandshakeConnection(opened.value, target, deadline)
+  const session = new HandshakeConnection(opened.value, target, deadline)
   const last = await raceDeadline<Outcome<HandshakeResult>>(
     deadline,
-    () => noAnswer(deadline, line.facts),
+    () => noAnswer(deadline, session.facts),
     settle => {
-      line.onFailure = problem =>
-        settle(problem.kind === 'closed' && line.known ? success(line.known) : problem)
-      dialogues[protocol](line, exchange).then(
+      session.onFailure = problem =>
+        settle(problem.kind === 'closed' && session.known ? success(session.known) : problem)
+      dialogues[protocol](session, request).then(
         standing => settle(success(standing)),
-        error => line.reportInvalid(error),
+        error => session.reportInvalid(error),
       )
     },
   )
-  const { served } = line
+  // Once the server has served the check, a failure of the later health queries changes neither the result nor the time.
+  const { served } = session
   const outcome: Outcome<HandshakeResult> = last.ok || served === undefined ? last : success(served.standing)
-  const totalMs: number = connectMs + tlsMs + (served?.elapsed ?? deadline.elapsed()) - began - line.ownMs
-  line.leave()
-  if (line.distrust !== undefined) return line.distrust
+  const totalMs: number = connectMs + tlsMs + (served?.elapsed ?? deadline.elapsed()) - began - session.ownMs
+  session.leave()
+  // `distrust` is set if the server was not trusted with the password.
+  if (session.distrust !== undefined) return session.distrust
   if (!outcome.ok) return outcome
   const { kind, words = '' } = outcome.value
-  if (kind !== 'foreign') return success({ connection: line.facts, standing: outcome.value, totalMs })
+  if (kind !== 'foreign') return success({ connection: session.facts, standing: outcome.value, totalMs })
   const text: string = `the answer is not ${productNames[protocol]}: ${quote(words, 40)}`
-  return failure('malformed', text, undefined, line.facts)
+  return failure('malformed', text, undefined, session.facts)
 }

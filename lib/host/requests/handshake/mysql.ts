@@ -44,32 +44,38 @@ function makeGuardedPlugins(cachingSha2: AuthPlugins[string], withhold: () => vo
  * Without a password, the greeting is all that the server shows, and hang-up.ts completes the handshake.
  */
 export async function runMysqlHandshake(
-  line: HandshakeConnection,
-  exchange: HandshakeRequest,
+  session: HandshakeConnection,
+  request: HandshakeRequest,
 ): Promise<HandshakeResult> {
-  const offer: boolean | HandshakeResult = await line.read(heard => readMysqlGreeting(heard, line.ownAddress))
+  const offer: boolean | HandshakeResult = await session.read(heard =>
+    readMysqlGreeting(heard, session.ownAddress),
+  )
+  // `offer` says whether the server offers TLS, or is its error. If TLS is demanded but missing, `secure` sets `distrust`.
+  // The caller reports `distrust` instead of the result.
   if (typeof offer !== 'boolean') return offer
-  if (!offer) await line.secure(false)
-  if (line.distrust !== undefined || (exchange.password ?? line.target.tls) === undefined) return handshakeOk
-  const standing: HandshakeResult = await logIn(line, exchange, offer)
-  return exchange.password === undefined && standing.kind === 'refuses us' ? handshakeOk : standing
+  if (!offer) await session.secure(false)
+  if (session.distrust !== undefined || (request.password ?? session.target.tls) === undefined)
+    return handshakeOk
+  const result: HandshakeResult = await logIn(session, request, offer)
+  return request.password === undefined && result.kind === 'refuses us' ? handshakeOk : result
 }
 
+/** Logs in with mysql2. `mayDisclose` lets the server get the password itself, and `asksCondition` adds the health queries. */
 async function logIn(
-  line: HandshakeConnection,
-  exchange: HandshakeRequest,
+  session: HandshakeConnection,
+  request: HandshakeRequest,
   offersTls: boolean,
 ): Promise<HandshakeResult> {
-  const { user = '', password, mayDisclose, asksCondition } = exchange
+  const { user = '', password, mayDisclose, asksCondition } = request
   const { authPlugins: builtIn, createConnection } = await import('mysql2')
   const guarded: AuthPlugins = makeGuardedPlugins(builtIn.caching_sha2_password({}), () => {
-    if (password !== undefined) line.withholdPassword()
+    if (password !== undefined) session.withholdPassword()
   })
   // This plugin of mysql2 does not notice the TLS below our stream.
-  const sendPassword = (): Buffer => Buffer.from(`${line.distrust === undefined ? password : ''}\0`)
+  const sendPassword = (): Buffer => Buffer.from(`${session.distrust === undefined ? password : ''}\0`)
   const trusting: AuthPlugins = offersTls ? { sha256_password: () => sendPassword } : {}
   const authPlugins: AuthPlugins = { ...dummyPlugins, ...(mayDisclose ? trusting : guarded) }
-  const [greeting, stream] = [line.heard, line.lend()]
+  const [greeting, stream] = [session.heard, session.lend()]
   const connection = createConnection({
     ...{
       stream,
@@ -82,24 +88,25 @@ async function logIn(
     ...{ ssl: offersTls ? {} : undefined, flags: ['-LOCAL_FILES'], connectTimeout: 0, disableEval: true },
   })
   const startTLS = (done: () => void): Promise<void> =>
-    line
+    session
       .secure(true)
       .then(() => {
         // The handshake must end even with a server that is not trusted.
-        if (line.distrust !== undefined) Object.assign(connection.config, { user: '', password: undefined })
+        if (session.distrust !== undefined)
+          Object.assign(connection.config, { user: '', password: undefined })
         done()
       })
-      .catch(error => line.reportInvalid(error))
+      .catch(error => session.reportInvalid(error))
   Object.assign(connection, { startTLS })
   const query: Query = statement =>
     new Promise((resolve, reject) => {
       connection.query<RowDataPacket[]>(statement, (error, rows) => (error ? reject(error) : resolve(rows)))
     })
-  const standing: HandshakeResult = await new Promise(resolve => {
+  const result: HandshakeResult = await new Promise(resolve => {
     const fail = ({ errno, message }: Error & { errno?: number }): void =>
-      resolve(errno ? classifyMysql(errno, message, line.ownAddress) : describeError('unclear', message))
+      resolve(errno ? classifyMysql(errno, message, session.ownAddress) : describeError('unclear', message))
     connection.on('error', fail).once('connect', () => {
-      line.lastWords = quit
+      session.lastWords = quit
     })
     // A rule of ProxySQL may send each SELECT to a replica.
     connection.query<RowDataPacket[]>("SHOW GLOBAL VARIABLES LIKE 'read_only'", (error, rows) => {
@@ -109,11 +116,11 @@ async function logIn(
     })
     stream.emit('data', greeting)
   })
-  if (!asksCondition || password === undefined || standing.kind !== 'serves') return standing
-  return line.addCondition(standing, () =>
+  if (!asksCondition || password === undefined || result.kind !== 'serves') return result
+  return session.addCondition(result, () =>
     confirmStall(
-      () => askMysqlCondition(query, standing.isReadOnly),
-      ms => line.wait(ms),
+      () => askMysqlCondition(query, result.isReadOnly),
+      ms => session.wait(ms),
     ),
   )
 }

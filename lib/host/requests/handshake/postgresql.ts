@@ -28,32 +28,36 @@ import {
 const readOnlyQuery: string = `SELECT pg_is_in_recovery() OR EXISTS (SELECT 1 FROM pg_settings
 WHERE name = 'default_transaction_read_only' AND setting = 'on' AND source NOT IN ('user', 'database user'))`
 
+/** Runs the PostgreSQL handshake. Without a password, the first response to the startup message is enough. */
 export async function runPostgresqlHandshake(
-  line: HandshakeConnection,
-  exchange: HandshakeRequest,
+  session: HandshakeConnection,
+  request: HandshakeRequest,
 ): Promise<HandshakeResult> {
-  const { password } = exchange
-  const [user, database] = [exchange.user || 'lvs_checks', exchange.database ?? 'postgres']
-  line.send(tlsRequest)
-  const offer: boolean | HandshakeResult = await line.read(readTlsOffer)
+  const { password } = request
+  const [user, database] = [request.user || 'lvs_checks', request.database ?? 'postgres']
+  session.send(tlsRequest)
+  const offer: boolean | HandshakeResult = await session.read(readTlsOffer)
   if (typeof offer !== 'boolean') return offer
-  await line.secure(offer)
-  if (line.distrust !== undefined) return handshakeOk
-  if (password !== undefined) return logIn(line, { ...exchange, user, password, database })
-  line.send(writeStartup(user, database))
-  const first: HandshakeResult = await line.read(readLoginAnswer)
-  if (!isLoggedIn(line.heard)) return first
-  line.known = first
-  line.lastWords = terminate
-  return line.read(readSession)
+  await session.secure(offer)
+  // The demanded TLS is missing or untrusted. The caller reports that instead of this result.
+  if (session.distrust !== undefined) return handshakeOk
+  if (password !== undefined) return logIn(session, { ...request, user, password, database })
+  session.send(writeStartup(user, database))
+  const first: HandshakeResult = await session.read(readLoginAnswer)
+  if (!isLoggedIn(session.heard)) return first
+  // `known` is the result if the server closes the connection now. `lastWords` is sent before the check closes it.
+  session.known = first
+  session.lastWords = terminate
+  return session.read(readSession)
 }
 
+/** Logs in with pg. `mayDisclose` lets the server get the password itself, and `asksCondition` adds the health queries. */
 async function logIn(
-  line: HandshakeConnection,
+  session: HandshakeConnection,
   { user, password = '', database, mayDisclose, asksCondition }: HandshakeRequest,
 ): Promise<HandshakeResult> {
   const { Client, DatabaseError } = await import('pg')
-  const stream = Object.assign(line.lend(), {
+  const stream = Object.assign(session.lend(), {
     setNoDelay: () => undefined,
     connect: () => queueMicrotask(() => stream.emit('connect')),
   })
@@ -63,7 +67,7 @@ async function logIn(
     ...{ stream: () => stream, ssl: false, sslnegotiation: 'postgres' },
     types: { getTypeParser: () => String },
   })
-  client.on('error', error => line.reportInvalid(error))
+  client.on('error', error => session.reportInvalid(error))
   let challenges = 0
   // Each challenge costs up to 100,000 hashes.
   client.connection.prependListener('authenticationSASLContinue', () => {
@@ -72,23 +76,23 @@ async function logIn(
   // The error keeps the listener of pg from answering.
   client.connection.prependListener('authenticationCleartextPassword', () => {
     if (mayDisclose) return
-    line.withholdPassword()
+    session.withholdPassword()
     throw new HandshakeAbortError('a request for the password')
   })
   try {
     await client.connect()
-    line.lastWords = terminate
+    session.lastWords = terminate
     const { rows } = await client.query({ text: readOnlyQuery, rowMode: 'array' })
-    const standing: HandshakeResult = { ...handshakeOk, isReadOnly: rows[0] && rows[0][0] === 't' }
+    const result: HandshakeResult = { ...handshakeOk, isReadOnly: rows[0] && rows[0][0] === 't' }
     // No await here: errors of these queries must not reach the catch, because the server has already served the check.
     return asksCondition
-      ? line.addCondition(standing, () =>
+      ? session.addCondition(result, () =>
           confirmStall(
             () => askCondition(client),
-            ms => line.wait(ms),
+            ms => session.wait(ms),
           ),
         )
-      : standing
+      : result
   } catch (error) {
     if (error instanceof DatabaseError) return classifyPostgresql(error.code ?? '', error.message ?? '')
     return describeError('unclear', error instanceof Error ? error.message : '')

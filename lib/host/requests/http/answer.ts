@@ -67,6 +67,7 @@ export class HttpResponseCollector {
     const encoding = encodings.length === 0 ? 'identity' : encodings.join()
     if (compressions.test(encoding)) this.encoding = encoding
     else if (encoding.toLowerCase() !== 'identity') this.flaws.add('content-encoding')
+    // `sought` are texts to search for. A searched body is streamed up to `maxBody`, any other is kept up to `maxKept`.
     const { method, readBody, sought, maxBody, maxKept = maxBody } = this.#asked
     if (sought !== undefined && this.encoding === undefined) this.#finder = new StreamSearch(sought)
     this.#limit = this.#finder === undefined ? maxKept : maxBody

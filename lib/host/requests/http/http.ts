@@ -56,6 +56,7 @@ export async function request(asked: HttpRequest, deadline: Deadline): Promise<O
   return reply
 }
 
+/** Feeds the socket to the client that `speak` starts, until `answer` is complete or has a problem, or the time is over. */
 async function exchange(
   speak: (update: () => void) => HttpProtocolClient,
   answer: HttpResponseCollector,

@@ -39,10 +39,11 @@ export function startHttp2Request(
       answer.isHttp2 = frames.isHttp2 === true
       const { lines, bytes } = answer.headLimits
       if (frames.isHttp2 === false) answer.refuse('the answer is not HTTP/2')
+      // `overhead` is the size of all frames without body data. Each allowed header line adds 10 bytes to its limit.
       else if (frames.overhead > bytes + 10 * lines) answer.exceed('bytes')
       else channel.push(part)
     },
-    // The client reads later than the socket.
+    // undici processes the bytes after the socket has delivered them, so wait for it.
     finish: () => (frames.hasEnded ? settled.promise : setImmediate()),
     // This ends the client too. Its own destroy() fails an assertion if a request is still running.
     close: () => channel.destroy(),

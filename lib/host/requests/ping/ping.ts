@@ -71,10 +71,10 @@ export async function ping(
     run = await runPing(buildArguments(request, 'beside redirects'))
   }
   const { outcome, said, output } = run
-  const trouble = output.received === 0 ? explainPingError(said.stderr, request.target) : undefined
-  if (trouble?.kind === 'missing')
-    return failure('missing', trouble.text, [adviseInstall('Install that of iputils')])
-  if (trouble !== undefined) return failure(trouble.kind, trouble.text, trouble.hint)
+  const explained = output.received === 0 ? explainPingError(said.stderr, request.target) : undefined
+  if (explained?.kind === 'missing')
+    return failure('missing', explained.text, [adviseInstall('Install that of iputils')])
+  if (explained !== undefined) return failure(explained.kind, explained.text, explained.hint)
   const spoke = output.lines.length > 0 || output.notices.length > 0
   const known = outcome.ok ? output.sent !== undefined : spoke
   const reply = describeReply(request, output)
@@ -82,7 +82,7 @@ export async function ping(
 }
 
 /**
- * True if replies arrived, but no round trip time was read. Each undamaged reply has a time if the packet has room for it.
+ * True if replies arrived, but no round trip time was read. Each undamaged reply has one if the packet has 16 data bytes for it.
  * Without times, a slow host would look healthy.
  */
 export function lacksTimes({ size }: PingRequest, { received, damaged, times }: PingReply): boolean {

@@ -12,7 +12,7 @@ export function canDrain(
   settings: Readonly<Record<string, number>> = {},
 ): boolean {
   const { persistence, quorum, hysteresis } = pool.block
-  // Each connection renews the entry of its client, so an active client never leaves.
+  // Without this sysctl, persistence outlasts weight 0. Each connection renews it, so an active client never leaves.
   if (persistence !== undefined && settings.expire_quiescent_template !== 1) return false
   const members: SimulatedServer[] = pool.members.map(member =>
     isLeaving(member) ? { ...member, weight: 0, hadWeight: true } : member,

@@ -15,7 +15,8 @@ import type { PlacedPool } from './vip-owners.ts'
 
 /**
  * Predicts what happens to a virtual server if the real server with these addresses stops responding.
- * `isBlind` says whether the health checks of a real server are broken.
+ * `isBlind` says whether the health checks of a real server are broken. In the result, `wrong` lists the dead servers that
+ * still get clients, `noticed` is the time until the health checks react, and `broken` counts the connections that break.
  */
 export function loseServer(
   placed: PlacedPool,
@@ -32,7 +33,7 @@ export function loseServer(
   const { after: before, outcome: was } = predictOutcome(pool)
   const { pool: rest, quorum } = failChecks(pool, server => isLost(server) && isChecked(server))
   const result = predictOutcome(rest)
-  const course: PredictedServiceImpact = {
+  const impact: PredictedServiceImpact = {
     key: pool.key,
     vip: pool.vip,
     director: director.name,
@@ -52,7 +53,7 @@ export function loseServer(
     const after = result.after.filter(each => !addresses.has(each))
     const outcome = after.length > 0 ? 'some fail' : 'no server'
     return {
-      ...course,
+      ...impact,
       after,
       outcome,
       cause: 'no health check',
@@ -60,12 +61,12 @@ export function loseServer(
       noticed: undefined,
     }
   }
-  if (result.outcome !== 'served') return course
-  if (serving.length === 0) return { ...course, flows }
+  if (result.outcome !== 'served') return impact
+  if (serving.length === 0) return { ...impact, flows }
   if (keepsClients(placed) && serving.some(({ real }) => real?.inhibitOnFailure))
-    return { ...course, outcome: 'some fail', cause: 'persistence', wrong: listServerAddresses(serving) }
+    return { ...impact, outcome: 'some fail', cause: 'persistence', wrong: listServerAddresses(serving) }
   const isFull = isOverloaded(rest, pool) && !isOverloaded(pool, pool)
-  return isFull ? { ...course, outcome: 'some refused', cause: 'threshold' } : { ...course, flows }
+  return isFull ? { ...impact, outcome: 'some refused', cause: 'threshold' } : { ...impact, flows }
 }
 
 /** True if the kernel sends persistent clients to their real server even at weight 0. */
@@ -79,13 +80,14 @@ export function hasPersistentClients(
   { address, weight, entries }: SimulatedServer,
 ): boolean {
   if (weight !== 0 || entries === 0 || !keepsClients(place)) return false
+  // `remembered` has the real servers with persistence entries. If only a part of the list was read, any server may have one.
   const { sample } = place.director.kernel ?? {}
   return !sample?.isWhole || sample.remembered.some(([each]) => each === address)
 }
 
 /**
  * Predicts what happens to the UDP flows of the lost real servers. ip_vs_in() only gives up an entry if its real server has
- * left the table. Weight 0 moves no entry.
+ * left the table. Weight 0 moves no entry, so they `stay`. Without expire_nodest_conn, they `wait` until their entries expire.
  */
 function findFlows(
   { director: { kernel }, pool }: PlacedPool,

@@ -29,7 +29,7 @@ import type { PredictedServiceImpact } from './service-impact.ts'
 import { timeToAdmit, timeToNotice } from './timing.ts'
 import type { ServiceAnchors } from './vip-owners.ts'
 
-/** A move of clients from one director to another. */
+/** A move of clients from one director to another. `course` is the result of the VRRP simulation for their VIPs. */
 interface Move {
   readonly from?: SimulatedDirector
   readonly to: SimulatedDirector
@@ -38,12 +38,12 @@ interface Move {
 
 /**
  * Predicts the effect on the virtual servers whose clients get another director, and on those that lose the gateway of their
- * real servers.
+ * real servers. `anchors` maps a service to the VIP or instance that it follows, where keepalived.conf does not show that.
  */
 export function moveServices(
   before: SimulatedCluster,
   course: FailoverResult,
-  leaders: ServiceAnchors = new Map(),
+  anchors: ServiceAnchors = new Map(),
 ): PredictedServiceImpact[] {
   const moves = course.vips.flatMap(vip => findMove(vip, before, course.after) ?? [])
   if (moves.length === 0) return []
@@ -51,25 +51,26 @@ export function moveServices(
   const add = (key: string, move: Move, mayStay?: true) => {
     if (!found.has(key)) found.set(key, { ...moveService(key, move, before), mayStay })
   }
-  const led = Map.groupBy(leaders.keys(), key => leaders.get(key))
+  const keysByAnchor = Map.groupBy(anchors.keys(), key => anchors.get(key))
   for (const move of moves) {
     const { vips, instance } = move.course
     // A director that only has the virtual server afterwards has not had clients for it.
     const owner = move.from ?? move.to
     const pools = poolsOf(owner)
     for (const vip of vips) for (const key of listKeys(owner.model, vip)) add(key, move)
-    for (const leader of [...vips, instance])
-      for (const key of led.get(leader) ?? []) if (pools.has(key)) add(key, move)
+    for (const anchor of [...vips, instance])
+      for (const key of keysByAnchor.get(anchor) ?? []) if (pools.has(key)) add(key, move)
   }
+  // A firewall mark without an anchor only moves for certain if all VIPs go to one director. Otherwise it gets `mayStay`.
   for (const [from, own] of Map.groupBy(moves, move => move.from)) {
     const [move] = own
     if (move === undefined) continue
     const keeps = course.vips.some(({ after }) => from !== undefined && after.includes(from.name))
     const isSure = !keeps && own.every(({ to }) => to === move.to)
     for (const key of listKeys((from ?? move.to).model, undefined))
-      if (!leaders.has(key)) add(key, move, isSure ? undefined : true)
+      if (!anchors.has(key)) add(key, move, isSure ? undefined : true)
   }
-  for (const parted of listSeparatedFromGateway(course, leaders, found)) found.set(parted.key, parted)
+  for (const parted of listSeparatedFromGateway(course, anchors, found)) found.set(parted.key, parted)
   return [...found.values()]
 }
 
@@ -129,17 +130,17 @@ function listKeys(model: DescribedModel, vip: string | undefined): readonly stri
  */
 function listSeparatedFromGateway(
   { after, vips }: FailoverResult,
-  leaders: ServiceAnchors,
+  anchors: ServiceAnchors,
   moved: ReadonlyMap<string, PredictedServiceImpact>,
 ): PredictedServiceImpact[] {
   if (after.directors.every(({ model }) => gatewaysOf(model).size === 0)) return []
-  const courseOf = new Map(vips.flatMap(vip => [vip.instance, ...vip.vips].map(name => [name, vip])))
+  const resultOf = new Map(vips.flatMap(vip => [vip.instance, ...vip.vips].map(name => [name, vip])))
   return after.directors.flatMap(director =>
     [...gatewaysOf(director.model)].flatMap(([key, gateways]) => {
       const pool = poolsOf(director).get(key)
-      const result = courseOf.get(leaders.get(key) ?? pool?.vip ?? '')
+      const result = resultOf.get(anchors.get(key) ?? pool?.vip ?? '')
       if (pool === undefined || result?.after.length !== 1 || result.after[0] !== director.name) return []
-      const gateway = findGateway(result, gateways, courseOf)
+      const gateway = findGateway(result, gateways, resultOf)
       return gateway === undefined ? [] : cutOff(pool, director.name, gateway, moved.get(key))
     }),
   )
@@ -152,11 +153,11 @@ function listSeparatedFromGateway(
 function findGateway(
   result: VipFailoverResult,
   gateways: readonly string[],
-  courseOf: ReadonlyMap<string, VipFailoverResult>,
+  resultOf: ReadonlyMap<string, VipFailoverResult>,
 ): PredictedServiceImpact['gateway'] {
   let parted: PredictedServiceImpact['gateway']
   for (const address of gateways) {
-    const { before = [], after = [] } = courseOf.get(address) ?? {}
+    const { before = [], after = [] } = resultOf.get(address) ?? {}
     if (result.before.length > 0 && !before.some(name => result.before.includes(name))) continue
     if (after.some(name => result.after.includes(name))) return undefined
     if (after[0] !== undefined) parted ??= { address, director: after[0] }
@@ -230,7 +231,7 @@ function findUndrainedServers(old: SimulatedPool | undefined, pool: SimulatedPoo
 
 /**
  * Predicts the pool of a director whose health checks have not run yet.
- * They will find what those of the other director have found.
+ * They will find what those of the other director have found. `wrong` are dead servers that get clients until `noticed`.
  */
 function beginChecks(
   old: SimulatedPool | undefined,
@@ -274,11 +275,12 @@ const tolerance = 0.1
 /** Counts the established connections of a virtual server that break if another director gets their packets. */
 function countLosses(old: DirectorPool, next: DirectorPool, isStarting: boolean): Losses {
   const uncopied = countUncopied(old, next, isStarting)
-  const isLeft = ({ address, real }: SimulatedServer): boolean =>
+  const staysWithOldDirector = ({ address, real }: SimulatedServer): boolean =>
     isLoopbackAddress(address) ||
     ((old.director.addresses.includes(address) || real?.notifiesDown === true) &&
       next.pool.members.every(member => member.address !== address))
-  const left = (old.director.kernel?.services && countOpen(old.pool.members.filter(isLeft))) ?? 0
+  const left =
+    (old.director.kernel?.services && countOpen(old.pool.members.filter(staysWithOldDirector))) ?? 0
   return left > 0 && left >= (uncopied.broken ?? 0) ? { broken: left, loss: 'own server' } : uncopied
 }
 

@@ -15,7 +15,7 @@ type ClientResult = Pick<PredictedServiceImpact, 'after' | 'outcome' | 'cause'>
 
 const known = new WeakMap<SimulatedPool, ClientResult>()
 
-/** Predicts what new clients get from a virtual server. */
+/** Predicts what new clients get from a virtual server. `after` lists the addresses of the servers that get them. */
 export function predictOutcome(pool: SimulatedPool): ClientResult {
   return known.getOrInsertComputed(pool, schedule)
 }
@@ -37,6 +37,10 @@ export function lacksFallback({ scheduler, block }: SimulatedPool): boolean {
   return hashes !== undefined && !block.flags.includes(fallback)
 }
 
+/**
+ * Finds out whether the hash sends some clients to a real server with weight 0, where the kernel refuses them.
+ * mh (`skipsUnused`) only hashes to a server that has had a weight above 0 (`hadWeight`).
+ */
 function findRefusal(pool: SimulatedPool): 'some refused' | 'unknown' | undefined {
   if (!lacksFallback(pool)) return undefined
   const { hashes, skipsUnused } = findScheduler(pool.scheduler)

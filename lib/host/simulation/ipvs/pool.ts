@@ -20,6 +20,7 @@ export interface SimulatedPool {
   readonly key: string
   /** Absent for a firewall mark. */
   readonly vip?: string
+  /** Its virtual_server block in keepalived.conf. */
   readonly block: DescribedVirtualServer
   readonly scheduler: string
   /** True if the IPVS table lacks the virtual server. */
@@ -58,6 +59,7 @@ const maxPools = 20_000
 const maxMembers = 1_000_000
 
 const known = new WeakMap<DescribedModel, WeakMap<object, WeakMap<object, Pools>>>()
+/** The cache key for a table or a kernel state that was not read. */
 const absent = {}
 
 /**
@@ -153,6 +155,10 @@ function listSorry({ sorryServer }: DescribedVirtualServer, weight?: number): Si
     : [{ address: sorryServer.address, isSorry: true, weight, hadWeight: weight === 1, entries: 0 }]
 }
 
+/**
+ * Pairs the servers of a table row with the configured ones. `open` has their established connections, in the same order.
+ * `hasSorryTwin` means that the sorry server is active in an entry that looks like that of a real server.
+ */
 function joinRow(
   block: DescribedVirtualServer,
   reals: readonly DescribedRealServer[],

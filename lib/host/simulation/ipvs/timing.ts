@@ -17,6 +17,7 @@ export function timeToNotice(
   for (const { real } of members) {
     const times = (real?.checkers ?? []).flatMap(checker => timeToFail(checker, checker[first]) ?? [])
     if (times.length === 0) return undefined
+    // The first check that fails removes a server, so both ends are minimums. Of several servers, the slowest counts.
     const min = times.reduce((all, time) => Math.min(all, time.least), Infinity)
     const max = times.reduce((all, time) => Math.min(all, time.most), Infinity)
     if (last === undefined || max > last.most) last = { least: min, most: max }

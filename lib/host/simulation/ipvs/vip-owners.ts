@@ -21,20 +21,20 @@ export interface PlacedPool extends DirectorPool {
 /** Maps the address of each real server to its virtual servers on all directors whose keepalived may run. */
 export function placeServers(
   situation: SimulatedCluster,
-  leaders: ServiceAnchors,
+  anchors: ServiceAnchors,
 ): ReadonlyMap<string, readonly PlacedPool[]> {
   const { alive, held } = indexVipOwners(situation)
   const all = alive.flatMap(director => [...poolsOf(director).values()].map(pool => ({ director, pool })))
   const placed = new Map<string, PlacedPool[]>()
-  for (const [key, sides] of Map.groupBy(all, ({ pool, director }) =>
+  for (const [key, pools] of Map.groupBy(all, ({ pool, director }) =>
     translateKey(pool.key, alive[0] ?? director, situation),
   )) {
-    const leader = leaders.get(key) ?? sides[0]?.pool.vip ?? ''
-    const vipOwners = sides.filter(({ director }) => held.get(director)?.has(leader))
-    const active = vipOwners.length > 0 ? vipOwners : guessActive(sides, held)
-    for (const side of sides) {
-      const place = { ...side, isActive: active.includes(side) }
-      for (const address of new Set(addressesOf(side.pool.members)))
+    const anchor = anchors.get(key) ?? pools[0]?.pool.vip ?? ''
+    const vipOwners = pools.filter(({ director }) => held.get(director)?.has(anchor))
+    const active = vipOwners.length > 0 ? vipOwners : guessActive(pools, held)
+    for (const candidate of pools) {
+      const place = { ...candidate, isActive: active.includes(candidate) }
+      for (const address of new Set(addressesOf(candidate.pool.members)))
         placed.getOrInsertComputed(address, () => []).push(place)
     }
   }
@@ -46,14 +46,14 @@ interface VipOwners {
   readonly alive: readonly SimulatedDirector[]
   readonly held: ReadonlyMap<SimulatedDirector, ReadonlySet<string>>
   /** Returns the directors that get the clients of a VIP or an instance. */
-  find(leader: string): readonly SimulatedDirector[]
+  find(anchor: string): readonly SimulatedDirector[]
 }
 
 /** Finds out which directors hold each VIP. */
 export function indexVipOwners({ directors }: SimulatedCluster): VipOwners {
   const alive = directors.filter(({ keepalived }) => keepalived === 'running' || keepalived === 'unknown')
   const held = new Map(alive.map(director => [director, listHeld(director)]))
-  return { alive, held, find: leader => alive.filter(director => held.get(director)?.has(leader)) }
+  return { alive, held, find: anchor => alive.filter(director => held.get(director)?.has(anchor)) }
 }
 
 /** Lists the instances in which the director is MASTER, and their VIPs. */
@@ -64,13 +64,13 @@ function listHeld({ model, instances }: SimulatedDirector): ReadonlySet<string> 
   return new Set(own.flatMap(({ name, vips }) => [name, ...addressesOf(vips)]))
 }
 
-/** Guesses who has the clients if no instance shows it: any MASTER, or else any director. The busiest one comes first. */
-function guessActive(sides: DirectorPool[], held: VipOwners['held']): DirectorPool[] {
+/** Guesses who has the clients if no instance shows it: any MASTER, or else any director. Sorts `pools`, the busiest first. */
+function guessActive(pools: DirectorPool[], held: VipOwners['held']): DirectorPool[] {
   // An unread table may have clients, but an idle one has none.
   const isUnread = ({ director }: DirectorPool): number => Number(director.table === undefined)
-  sides.sort(
+  pools.sort(
     (one, other) => countEntries(other.pool) - countEntries(one.pool) || isUnread(other) - isUnread(one),
   )
-  const masters = sides.filter(({ director }) => (held.get(director)?.size ?? 0) > 0)
-  return masters.length > 0 ? masters : sides
+  const masters = pools.filter(({ director }) => (held.get(director)?.size ?? 0) > 0)
+  return masters.length > 0 ? masters : pools
 }

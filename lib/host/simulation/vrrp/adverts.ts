@@ -1,6 +1,7 @@
 /**
  * Decides which adverts a simulated instance receives and accepts, as vrrp_check_packet() and open_vrrp_read_socket() of
- * keepalived do.
+ * keepalived do. Of a `DirectorInstance`, `unit` is its sync group (or itself alone), `circle` has all instances with its
+ * network and virtual_router_id, and `isNext` marks an instance in the new file of a reload.
  */
 
 import { familyOf as familyOfAddress } from '#addresses/address.ts'
@@ -52,6 +53,7 @@ export function hasSwitch({ candidate }: DescribedInstance, name: Switch): boole
   return candidate?.conduct?.switches.includes(name) === true
 }
 
+/** Returns why the receiver does not get or accept the adverts of the sender; undefined if it accepts them. */
 export function findRefusal(
   sender: DirectorInstance,
   receiver: DirectorInstance,
@@ -155,18 +157,19 @@ export function listsPeer(member: DirectorInstance, peer: DirectorInstance): boo
   const listed = member.instance.unicastPeers.map(({ value }) => value)
   const own = listOwn(peer)
   if (own.length > 0) return own.some(each => listed.includes(each))
+  // The address of `peer` is unknown. It counts as listed if there are enough unassigned peers for all such directors.
   const known = new Set(member.circle.flatMap(listOwn))
   const open = new Set(listed.filter(each => !known.has(each)))
   if (open.size === 0) return false
-  const nameless = new Set(
+  const withoutAddress = new Set(
     member.circle.flatMap(instance => (listOwn(instance).length === 0 ? instance.director : [])),
   )
   const all = member.circle.flatMap(({ instance }) => instance.unicastPeers.map(({ value }) => value))
   // Copies of one file may all name the same director.
   const hasEnough =
-    new Set(all).difference(known).size >= nameless.size || peer.instance.unicastPeers.length === 0
-  nameless.delete(member.director)
-  return (hasEnough && open.size >= nameless.size) || undefined
+    new Set(all).difference(known).size >= withoutAddress.size || peer.instance.unicastPeers.length === 0
+  withoutAddress.delete(member.director)
+  return (hasEnough && open.size >= withoutAddress.size) || undefined
 }
 
 /**
@@ -200,6 +203,7 @@ function listSources(instance: DirectorInstance): bigint[] {
   )
   const all = own.map(toBits)
   if (vip === undefined) return all
+  // Prefer the addresses in the subnet of a VIP on that interface. A prefix longer than /24 counts as /24.
   const hostBits = BigInt(32 - Math.min(24, vip.prefix))
   const near = all.filter(each => each >> hostBits === toBits(vip.address) >> hostBits)
   return near.length > 0 ? near : all

@@ -1,4 +1,8 @@
-/** Builds the VRRP state machine for one election (`VrrpElection`), in the state that the directors report. */
+/**
+ * Builds the VRRP state machine for one election, in the state that the directors report. An election is a set of instances
+ * that affect each other. Of an instance, `unit` is its sync group (or itself alone), and `circle` has all instances with its
+ * network and virtual_router_id. `stances` are their initial states, in the order of `wiring.instances`.
+ */
 import { type AdvertAssumptions, type AdvertRefusal, findRefusal, hasSwitch } from './adverts.ts'
 import { postponesAdverts } from './clock.ts'
 import type { DirectorInstance, VrrpElection } from './layout.ts'
@@ -25,7 +29,7 @@ export const maxInstancesPerRouterId = 64
 interface AdvertTopology {
   readonly instances: readonly DirectorInstance[]
   readonly settings: readonly VrrpSettings[]
-  /** The advert paths. `from` and `to` are indexes into `seats`. */
+  /** The advert paths. `from` and `to` are indexes into `instances`. `places` maps each instance to its index. */
   readonly wires: readonly {
     readonly from: number
     readonly to: number
@@ -96,9 +100,10 @@ function readSettings({ instance }: DirectorInstance): VrrpSettings {
   }
 }
 
+/** Builds the machine at time 0. `isFiltered` says which adverts get lost on the network, and `winsTie` decides a tie. */
 export function assembleMachine(
   { wiring, stances, isFiltered, winsTie }: InitialMachineState,
-  chance: TimerPhases,
+  phases: TimerPhases,
 ): VrrpMachine {
   const units = new Map<readonly DirectorInstance[], SimulatedInstance[]>()
   const nodes = wiring.instances.map((instance, at) => {
@@ -111,7 +116,7 @@ export function assembleMachine(
       unit,
       incoming: [],
       outgoing: [],
-      lateness: chance.latenessOf(instance),
+      lateness: phases.latenessOf(instance),
       role,
       condition,
       wants: false,
@@ -138,8 +143,8 @@ export function assembleMachine(
     to.incoming.push(link)
   }
   const machine: VrrpMachine = { nodes, now: 0, queue: [], winsTie }
-  setTimers(machine, chance)
-  for (const unit of units.values()) if (unit[0]?.role === 'BACKUP') setWaiting(unit, chance)
+  setTimers(machine, phases)
+  for (const unit of units.values()) if (unit[0]?.role === 'BACKUP') setWaiting(unit, phases)
   return machine
 }
 
@@ -155,7 +160,7 @@ function setTimers(machine: VrrpMachine, { phaseOf }: TimerPhases): void {
     if (node.role !== 'BACKUP') continue
     const heard = node.incoming.filter(isLive)
     for (const link of heard) {
-      // It is BACKUP, so it has accepted this sender before their settings came to differ.
+      // The node is BACKUP, so it has accepted this sender before their settings came to differ.
       if (heard.length === 1) node.lastSender = link.from
       const missed = link.from.incoming.some(postponesAdverts) ? node.settings.downAdverts : 1
       machine.now = -phaseOf(link.from.member) * missed * link.from.settings.interval

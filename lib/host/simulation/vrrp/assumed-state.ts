@@ -13,7 +13,7 @@ import { findTrackers, keyOfTracker, listWatches, type TrackerValue } from './tr
 export interface Assumption extends AdvertAssumptions {
   /** What to report if this assumption changes the result. */
   readonly doubt?: Doubt
-  /** Trackers with unknown state that are assumed to fail: for each director, their keys of `keyOf`. */
+  /** Trackers with unknown state that are assumed to fail: for each director, their keys of `keyOfTracker`. */
   readonly failing?: ReadonlyMap<string, ReadonlySet<string>>
   /** The instances of this director whose state is unknown take no part. */
   readonly absent?: string
@@ -29,7 +29,7 @@ export interface Assumption extends AdvertAssumptions {
   readonly lastWinsTies?: true
 }
 
-/** The reported state of a director, indexed for lookups. */
+/** The reported state of a director, with the keys of its trackers that fail, and of those with an unknown state (`unseen`). */
 interface DirectorReport {
   readonly director: SimulatedDirector
   readonly order: number
@@ -60,7 +60,7 @@ export function reportOf(all: AssumedState['reports'], { director }: DirectorIns
   return all.get(director) as DirectorReport
 }
 
-/** Returns the reported state of an instance: `off` if it does not run, and undefined if its state is unknown. */
+/** Returns the reported state of an instance; undefined if it is unknown. `off`: it does not run, or only after a reload. */
 export function stateOf(
   all: AssumedState['reports'],
   instance: DirectorInstance,
@@ -150,6 +150,7 @@ export function isDroppable(
   )
 }
 
+/** Sums the effects of the trackers into a priority and a FAULT flag. `isCut` means that the instance's interface has no link. */
 export function toCondition(
   member: DirectorInstance,
   effects: readonly TrackerEffect[],

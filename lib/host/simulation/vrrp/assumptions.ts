@@ -1,6 +1,7 @@
 /**
  * Lists the assumptions to simulate for what the directors' reports leave open about an election.
- * An unknown fact only matters if another assumption gives another result.
+ * An unknown fact only matters if another assumption gives another result. Its `doubt` is then reported.
+ * An election is a set of instances that affect each other. `circle` has all instances with one network and virtual_router_id.
  */
 import type { DescribedModel } from '#keepalived-conf/configuration.ts'
 import { unknownVersion } from '#keepalived-conf/version.ts'
@@ -32,7 +33,7 @@ const maxUnseen = 6
 
 const known = new WeakMap<AssumedState['reports'], Map<VrrpElection, readonly PreEventState[]>>()
 
-/** Returns the states before the event that fit the reports best. The first is the most likely one. */
+/** Returns the states before the event that the fewest reports contradict (`misfits`). The first is the most likely one. */
 export function listPreEventStates(
   election: VrrpElection,
   reports: AssumedState['reports'],
@@ -46,7 +47,7 @@ export function listPreEventStates(
         {},
         ...listAbsences(election, reports),
         ...unseen,
-        ...listDrops(election),
+        ...listDroppedScripts(election),
         ...listDroppedProcesses(election),
       ].map(make)
       const min = Math.min(...all.map(({ misfits }) => misfits))
@@ -75,7 +76,7 @@ function addFailures(proved: Assumption, unseen: readonly Assumption[]): Assumpt
   })
 }
 
-/** Returns additional states to try for an event in which keepalived reads its file. */
+/** Returns more states to try for a start or reload: other versions, and that an unexplained FAULT (`isStuck`) ends. */
 export function listPreLoadStates(
   election: VrrpElection,
   { world, stances }: PreEventState,
@@ -131,7 +132,7 @@ function listUnseen({ instances }: VrrpElection, reports: AssumedState['reports'
   })
 }
 
-function listDrops({ instances }: VrrpElection): Assumption[] {
+function listDroppedScripts({ instances }: VrrpElection): Assumption[] {
   for (const instance of instances) {
     const script = listWatches(instance.instance).find(watch => isDroppable(instance, watch))
     const kind = instance.host.model.global.version === unknownVersion ? 'version unknown' : 'tracker unseen'
@@ -151,7 +152,11 @@ function listDroppedProcesses(election: VrrpElection): Assumption[] {
     host.model.global.version === unknownVersion
       ? { director, kind: 'version unknown' }
       : notModelled(director, 'track_process in a sync group before keepalived 2.2.0')
-  return [{}, ...listDrops(election)].map(assumption => ({ ...assumption, dropsProcesses: true, doubt }))
+  return [{}, ...listDroppedScripts(election)].map(assumption => ({
+    ...assumption,
+    dropsProcesses: true,
+    doubt,
+  }))
 }
 
 /** Lists the assumptions that the reports cannot rule out. With files alone, the reports are themselves the result of a guess. */
@@ -207,13 +212,14 @@ const blindSpots = new WeakMap<VrrpElection, Doubt | undefined>()
 /** Returns a doubt if the election or the event has a feature that the model cannot simulate at all. */
 export function findUnsupportedFeature(election: VrrpElection, event: SimulationEvent): Doubt | undefined {
   const { instances } = election
-  const blind = instances.find(({ instance }) => instance.candidate?.conduct === undefined)
+  // `candidate.conduct` has the trackers and timers of an instance. The description of a director may lack them.
+  const undescribed = instances.find(({ instance }) => instance.candidate?.conduct === undefined)
   // If only one director is left, no priority matters.
   const hasOneSuccessor = () =>
     (event.kind === 'dies' || event.kind === 'stops') &&
     new Set(instances.map(({ director }) => director)).size <= 2
-  if (blind !== undefined && !hasOneSuccessor())
-    return { director: blind.director, kind: 'no candidate', subject: blind.instance.name }
+  if (undescribed !== undefined && !hasOneSuccessor())
+    return { director: undescribed.director, kind: 'no candidate', subject: undescribed.instance.name }
   const own = instances.filter(({ director }) => director === event.director)
   if ((event.kind === 'fails' || event.kind === 'recovers') && own.some(isMiscounted))
     return notModelled(event.director, 'a script with weight 0 reverse')

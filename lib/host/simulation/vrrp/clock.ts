@@ -17,19 +17,24 @@ const maxRounds = 16
 /** The maximum number of timer evaluations for one election. */
 const maxWork = 3_000_000
 
-/** Runs the machine until the given time. Returns false if it gives up before the roles have settled. */
+/** Runs the machine until a time in seconds, or with `never` (Infinity) until the roles have settled. False if it gives up. */
 export function runMachine(machine: VrrpMachine, until: number): boolean {
   const { nodes } = machine
   const { interval, round, delay } = measure(nodes)
+  // `notBefore` is the end of vrrp_startup_delay, and `due` is the time at which the timer of an instance expires.
   const started = nodes.reduce((latest, { notBefore }) => Math.max(latest, notBefore), -never)
   const maxWait = until === never ? maxRounds * (round + delay) : never
   let horizon = machine.now + maxWait
   for (let work = 0; work < maxWork; work += nodes.length) {
     deliver(machine)
-    const calm = findEarliestRoleChange(machine)
-    if (calm === never && until === never) return true
-    if (machine.now < started) horizon = Math.max(horizon, Math.max(calm, started) + maxWait)
-    else skip(machine, Math.floor((Math.min(calm, until) - machine.now - 2 * round) / interval) * interval)
+    const earliestChange = findEarliestRoleChange(machine)
+    if (earliestChange === never && until === never) return true
+    if (machine.now < started) horizon = Math.max(horizon, Math.max(earliestChange, started) + maxWait)
+    else
+      skip(
+        machine,
+        Math.floor((Math.min(earliestChange, until) - machine.now - 2 * round) / interval) * interval,
+      )
     const next = nodes.reduce((soonest, { due }) => Math.min(soonest, due), until)
     if (next > horizon) return false
     machine.now = next
@@ -43,6 +48,7 @@ export function runMachine(machine: VrrpMachine, until: number): boolean {
   return false
 }
 
+/** Returns the longest advert interval and preempt_delay. `round` is an upper limit for the master down timer. */
 function measure(nodes: readonly SimulatedInstance[]): { interval: number; round: number; delay: number } {
   let [interval, adverts, delay] = [0.01, 1, 0]
   for (const { settings } of nodes) {
@@ -62,7 +68,7 @@ function skip(machine: VrrpMachine, seconds: number): void {
 
 /** Returns the earliest time at which a role can change. */
 export function findEarliestRoleChange(machine: VrrpMachine): number {
-  let calm = never
+  let earliestChange = never
   for (const node of machine.nodes) {
     const { role, incoming, unit } = node
     if (
@@ -74,12 +80,12 @@ export function findEarliestRoleChange(machine: VrrpMachine): number {
     let held = machine.now
     for (let at = 0; at < unit.length && held < never; at++)
       held = Math.max(held, findHeld(unit[at] as SimulatedInstance))
-    calm = Math.min(calm, held)
+    earliestChange = Math.min(earliestChange, held)
   }
-  return calm
+  return earliestChange
 }
 
-/** Returns the time until which a BACKUP keeps its sync group from taking over. */
+/** Returns the time until which a BACKUP keeps its sync group (`unit`) from taking over. With `wants`, it is ready already. */
 function findHeld(node: SimulatedInstance): number {
   if (node.wants) return -never
   let held = node.due

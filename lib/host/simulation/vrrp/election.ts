@@ -62,7 +62,7 @@ export function toObstacle(
   }
 }
 
-/** A round weight with which the BACKUP wins, if all directors use it. 0 if none is enough. */
+/** Returns a tracker weight, a multiple of 10, with which the BACKUP wins if all directors use it. 0 if none is enough. */
 function suggestWeight(
   { kind, weight }: Tracker,
   { kind: reason, master, backup }: PreemptionBlocker,

@@ -43,7 +43,7 @@ export interface VrrpElection {
 
 export interface ElectionLayout {
   readonly elections: readonly VrrpElection[]
-  /** The elections in which a director uses a tracker, by the name of the director and keyOf(). */
+  /** The elections in which a director uses a tracker, by the name of the director and `keyOfTracker`. */
   readonly users: ReadonlyMap<string, ReadonlyMap<string, ReadonlySet<VrrpElection>>>
 }
 
@@ -79,7 +79,7 @@ function makeLayout(hosts: readonly Host[], next?: Host): ElectionLayout {
   const claimedVips = listClaimedVips(instances)
   const successions = Map.groupBy(
     instances.filter(({ director }) => director === next?.name),
-    // The oldest version has the least strict key.
+    // An instance and its successor after the reload belong to one election. Version 0 gives the least strict key.
     ({ instance }) => identifyInstance(instance, '0'),
   )
   const rootOf = connect([

@@ -163,7 +163,7 @@ export function receiveAsBackup(machine: VrrpMachine, link: AdvertLink, priority
   const isBetter = preempts(node.condition.priority, priority, nopreempt)
   if (isHeard) node.lastSender = from
   if (!isHeard || (isBetter && (preemptDelay === 0 || (node.preemptsAt ?? never) <= now))) {
-    // During vrrp_startup_delay, keepalived thus adds the rest of that delay once more for each advert that it ignores.
+    // The advert is ignored, and the timer runs on. During vrrp_startup_delay, keepalived adds the rest of that delay again.
     node.downTimer = Math.max(0, node.due - now - node.lateness)
     if (now < node.notBefore) restartTimer(machine, node)
     return

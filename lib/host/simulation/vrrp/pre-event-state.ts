@@ -1,6 +1,5 @@
 /** Derives the state of an election before an event, from the reports of the directors and one set of assumptions. */
 
-/** The state of an election before the event. The reported roles and priorities take precedence over what the trackers imply. */
 import { compareSources } from './adverts.ts'
 import {
   assembleMachine,
@@ -25,6 +24,7 @@ import { keyOfTracker } from './trackers.ts'
 
 /** The state of an election before the event. The reported roles and priorities take precedence over what the trackers imply. */
 export interface PreEventState extends InitialMachineState {
+  /** The reports of the directors, and the assumption about what they leave open. */
   readonly world: AssumedState
   /** How many reports contradict the assumption. */
   readonly misfits: number
@@ -38,6 +38,7 @@ export interface PreEventState extends InitialMachineState {
 
 export const zeroTimerPhases: TimerPhases = { phaseOf: () => 0, latenessOf: () => 0 }
 
+/** Builds the state of an election, a set of instances that affect each other. `stances` has the state of each instance. */
 export function findPreEventState(election: VrrpElection, world: AssumedState): PreEventState {
   const { reports, assumption } = world
   const ties: PreEventState['ties'] = {}
@@ -51,7 +52,7 @@ export function findPreEventState(election: VrrpElection, world: AssumedState): 
   }
   const isDeaf: InitialMachineState['isFiltered'] = (sender, receiver) =>
     reportOf(reports, receiver).director.deafTo?.includes(sender.director) === true
-  const reported = explainAll(election, world)
+  const reported = listInitialStates(election, world)
   const first: InitialMachineState = {
     wiring: findAdvertTopology(election, assumption),
     stances: reported,
@@ -77,8 +78,12 @@ export function findPreEventState(election: VrrpElection, world: AssumedState): 
   }
 }
 
-function explainAll({ instances }: VrrpElection, world: AssumedState): InitialInstanceState[] {
-  const implied = new Map(instances.map(instance => [instance, imply(world, instance)]))
+/**
+ * Compares each reported state with what the trackers imply. `offset` is an unexplained part of the priority, `isStuck` an
+ * unexplained FAULT, and `isExcused` a FAULT that is expected but not reported. `unit` is the sync group of an instance.
+ */
+function listInitialStates({ instances }: VrrpElection, world: AssumedState): InitialInstanceState[] {
+  const implied = new Map(instances.map(instance => [instance, conditionFromTrackers(world, instance)]))
   const faulty = new Set(
     instances.flatMap(instance => (implied.get(instance)?.isFault ? [instance.unit] : [])),
   )
@@ -109,7 +114,7 @@ function explainAll({ instances }: VrrpElection, world: AssumedState): InitialIn
   })
 }
 
-function imply(world: AssumedState, instance: DirectorInstance): InstanceCondition {
+function conditionFromTrackers(world: AssumedState, instance: DirectorInstance): InstanceCondition {
   const effects = listActive(world, instance).map(tracker =>
     findEffect(tracker, readTrackerValue(world, instance, keyOfTracker(tracker))),
   )

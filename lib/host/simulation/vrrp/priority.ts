@@ -15,6 +15,10 @@ export function startsAsMasterAtOnce({ state, priority }: DescribedInstance): bo
 /** A change of the priority, or the FAULT state. */
 export type TrackerEffect = number | 'FAULT'
 
+/**
+ * Returns the effect of a tracker whose value is `reading`: 0 for success, or the content of a tracked file.
+ * A negative weight counts after a failure, a positive one while all is well. keepalived ignores a tracker with `ignoredFor`.
+ */
 export function findEffect(
   { kind, weight, isReversed, ignoredFor }: Tracker,
   reading: TrackerValue,

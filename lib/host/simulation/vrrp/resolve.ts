@@ -1,4 +1,4 @@
-/** Simulates an event in one election under all assumptions, and reports which results are certain. */
+/** Simulates an event in one election (instances that affect each other) under all assumptions. A `unit` is a sync group. */
 
 import { uniqueBy } from '#data/lists.ts'
 import type { LineMark } from '#data/mark.ts'
@@ -86,7 +86,7 @@ export function resolveElection(
   return { vips, states: listStates(ending, boots) }
 }
 
-/** Returns the result for an election that an event on this director does not touch. */
+/** Returns the result for an election that the event does not touch. `director` only chooses the names of the instances. */
 export function resolveUntouchedElection(
   election: VrrpElection,
   reports: AssumedState['reports'],
@@ -96,8 +96,8 @@ export function resolveUntouchedElection(
   const event: SimulationEvent = { kind: 'nothing' }
   if (before.isUnsettled || findReplay(before) !== undefined) {
     const { vips } = resolveElection(election, reports, event)
-    return vips.map((course, at) => ({
-      ...course,
+    return vips.map((result, at) => ({
+      ...result,
       instance: nameInstanceOfVips(election.claimedVips[at] as ClaimedVips, director),
     }))
   }
@@ -135,7 +135,7 @@ function isSameOutcome(one: VipTrialOutcome, { after, isRestless }: VipTrialOutc
   )
 }
 
-/** Explains why the trials have different outcomes for some VIPs. `lot` is their index in the election. */
+/** Explains why the trials have different outcomes for some VIPs. `claimed` is their index in `claimedVips` of the election. */
 function findDoubt(all: readonly SimulatedAssumption[], claimed: number): Doubt {
   const results = all.map(({ trials }) => trials.map(trial => trial.outcomes[claimed] as VipTrialOutcome))
   const outcomes = new Map(results.flat().map(outcome => [keyOfOutcome(outcome), outcome]))
@@ -246,7 +246,7 @@ function explainSplit(vipOwners: readonly SimulatedInstance[], { before }: Final
     const { deafTo = [] } = reportOf(before.world.reports, receiver.member).director
     const isLost: boolean = refusal.reason === 'packet filter'
     const reason = isLost && !deafTo.includes(sender.member.director) ? 'unheard' : refusal.reason
-    // A reload has brought the difference.
+    // If a reload of the sender has brought the difference, the line to blame is in its new file.
     const isNew = sender.member.isNext && !blamesSender
     const newMark = isNew
       ? findRefusal(receiver.member, sender.member, before.world.assumption)?.mark

@@ -7,7 +7,7 @@ import { addStates } from './simulate-event.ts'
 
 /**
  * Computes the healthy state from the configuration files alone: all directors start at the same time, and all trackers
- * succeed.
+ * succeed. The result shows no failover: its times are dropped, and `before` equals `after`.
  */
 export function simulateHealthyStart(hosts: readonly Host[]): FailoverResult {
   const stopped = hosts.map(
@@ -29,7 +29,7 @@ export function simulateHealthyStart(hosts: readonly Host[]): FailoverResult {
   return {
     after: { directors: addStates(running, resolved) },
     vips: resolved.flatMap(({ vips }) =>
-      vips.map(({ settled, vacant, shared, ...course }) => ({ ...course, before: course.after })),
+      vips.map(({ settled, vacant, shared, ...result }) => ({ ...result, before: result.after })),
     ),
   }
 }

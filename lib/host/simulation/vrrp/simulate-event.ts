@@ -31,10 +31,10 @@ export function simulateEvent(situation: SimulatedCluster, event: Event): Failov
   const resolved = new Map(
     listConcerned(layout, event).map(election => [election, resolveElection(election, reports, event)]),
   )
-  const idle = findIdle(reports, event.director)
+  const resultsOfUntouched = makeUntouchedLookup(reports, event.director)
   const vips: VipFailoverResult[] = []
   for (const election of layout.elections)
-    for (const course of resolved.get(election)?.vips ?? idle(election)) vips.push(course)
+    for (const outcome of resolved.get(election)?.vips ?? resultsOfUntouched(election)) vips.push(outcome)
   const changed = directors.map(simulatedDirector =>
     simulatedDirector === director ? apply(simulatedDirector, event) : simulatedDirector,
   )
@@ -48,17 +48,17 @@ function listConcerned({ elections, users }: ElectionLayout, event: Event): Vrrp
   return elections.filter(({ instances }) => instances.some(({ director }) => director === event.director))
 }
 
-const idles = new WeakMap<
+const untouchedCache = new WeakMap<
   AssumedState['reports'],
   Map<string, WeakMap<VrrpElection, readonly VipFailoverResult[]>>
 >()
 
 /** Returns a cached lookup of the results for elections that an event does not touch. All failures of a director share them. */
-function findIdle(
+function makeUntouchedLookup(
   reports: AssumedState['reports'],
   director: string,
 ): (election: VrrpElection) => readonly VipFailoverResult[] {
-  const known = idles
+  const known = untouchedCache
     .getOrInsertComputed(reports, () => new Map())
     .getOrInsertComputed(director, () => new WeakMap())
   const make = (election: VrrpElection): readonly VipFailoverResult[] =>
@@ -113,6 +113,7 @@ function translateFailing(
   return [...failing.filter(ref => !isKept(keyOfTracker(ref))), ...kept.map(([, { tracked }]) => tracked)]
 }
 
+/** Returns the directors with the roles and priorities that the elections have ended in. */
 export function addStates(
   directors: readonly SimulatedDirector[],
   resolved: Iterable<ElectionResult>,
@@ -158,34 +159,34 @@ interface LostVip {
 }
 
 /** Corrects a result that has only followed the roles: the kernel removes secondary VIPs together with their primary one. */
-function dropSecondaries(before: SimulatedCluster, course: FailoverResult): FailoverResult {
-  if (before.directors.every(director => listSubnets(director).length === 0)) return course
-  const courseOf = new Map(course.vips.flatMap(result => result.vips.map(vip => [vip, result] as const)))
+function dropSecondaries(before: SimulatedCluster, outcome: FailoverResult): FailoverResult {
+  if (before.directors.every(director => listSubnets(director).length === 0)) return outcome
+  const outcomeOf = new Map(outcome.vips.flatMap(result => result.vips.map(vip => [vip, result] as const)))
   const losses = before.directors.flatMap((director, at) => {
-    const { model } = course.after.directors[at] ?? director
+    const { model } = outcome.after.directors[at] ?? director
     return listSubnets(director).flatMap(subnet =>
-      promotes(model, subnet.device) ? [] : findLosses(director, subnet, courseOf),
+      promotes(model, subnet.device) ? [] : findLosses(director, subnet, outcomeOf),
     )
   })
   const lossOf = new Map(losses.map(loss => [loss.vip, loss]))
-  const directors = course.after.directors.map(simulatedDirector => {
+  const directors = outcome.after.directors.map(simulatedDirector => {
     const vips = losses.filter(({ director, isCertain }) => director === simulatedDirector.name && isCertain)
     return vips.length === 0 && simulatedDirector.lostVips === undefined
       ? simulatedDirector
       : { ...simulatedDirector, lostVips: vips.map(({ vip }) => vip) }
   })
-  return { after: { directors }, vips: course.vips.flatMap(vip => split(vip, lossOf)) }
+  return { after: { directors }, vips: outcome.vips.flatMap(vip => splitByLostVips(vip, lossOf)) }
 }
 
 function findLosses(
   { name, lostVips = [] }: SimulatedDirector,
   { vips, primary, isSeen }: Subnet,
-  courseOf: ReadonlyMap<string, VipFailoverResult>,
+  outcomeOf: ReadonlyMap<string, VipFailoverResult>,
 ): LostVip[] {
-  const held = vips.filter(vip => courseOf.get(vip)?.before.includes(name))
+  const held = vips.filter(vip => outcomeOf.get(vip)?.before.includes(name))
   // After a short vacancy, keepalived has added the VIP again.
   const stays = (vip: string) => {
-    const { after = [], vacant } = courseOf.get(vip) ?? {}
+    const { after = [], vacant } = outcomeOf.get(vip) ?? {}
     return after.includes(name) && vacant === undefined
   }
   const isKnown = primary !== undefined && held.includes(primary)
@@ -198,15 +199,18 @@ function findLosses(
   })
 }
 
-function split(course: VipFailoverResult, lossOf: ReadonlyMap<string, LostVip>): VipFailoverResult[] {
-  if (course.doubt !== undefined || !course.vips.some(vip => lossOf.has(vip))) return [course]
-  return [...Map.groupBy(course.vips, vip => lossOf.get(vip)?.primary).values()].map(vips => {
+function splitByLostVips(
+  outcome: VipFailoverResult,
+  lossOf: ReadonlyMap<string, LostVip>,
+): VipFailoverResult[] {
+  if (outcome.doubt !== undefined || !outcome.vips.some(vip => lossOf.has(vip))) return [outcome]
+  return [...Map.groupBy(outcome.vips, vip => lossOf.get(vip)?.primary).values()].map(vips => {
     const loss = lossOf.get(vips[0] ?? '')
-    if (loss === undefined) return { ...course, vips }
+    if (loss === undefined) return { ...outcome, vips }
     const { director, primary, isCertain } = loss
-    if (!isCertain) return { ...course, vips, doubt: { director, kind: 'secondary', subject: primary } }
-    const after = course.after.filter(each => each !== director)
-    return { ...course, vips, after, obstacles: [{ director, kind: 'secondary', primary }] }
+    if (!isCertain) return { ...outcome, vips, doubt: { director, kind: 'secondary', subject: primary } }
+    const after = outcome.after.filter(each => each !== director)
+    return { ...outcome, vips, after, obstacles: [{ director, kind: 'secondary', primary }] }
   })
 }
 

@@ -1,4 +1,8 @@
-/** Turns an event into timed steps that change the simulated instances. */
+/**
+ * Turns an event into timed steps that change the simulated instances. A `unit` is a sync group or a single instance.
+ * An initial state records what the trackers do not explain: `offset` is a part of the priority, `isStuck` a FAULT state, and
+ * `isExcused` a missing FAULT state. `isCut` means that the interface of an instance has no link.
+ */
 import { uniq } from 'es-toolkit/array'
 import type { DetailedTracker } from '#keepalived-conf/election-settings.ts'
 import type { Event, SecondsRange } from '../cluster-state.ts'
@@ -37,7 +41,7 @@ export interface EventPlan {
    * The simulation's time 0 is that moment.
    */
   readonly noticed?: SecondsRange
-  /** Plans with the same key have the same result. */
+  /** Plans with the same key share one result. '' is a plan without effect. Without a key, no result is reused. */
   readonly key?: string
   /** Returns the value of a tracker after the event. */
   readonly readAfter: (instance: DirectorInstance, key: string) => TrackerValue
@@ -133,15 +137,19 @@ function planTracker(
     new Map<DirectorInstance, InstanceCondition>(),
   ]
   const { kind, name } = event.tracker
-  const isIt = (watch: DetailedTracker): boolean => isSameTracker(watch, event.tracker)
+  const isEventTracker = (watch: DetailedTracker): boolean => isSameTracker(watch, event.tracker)
   for (const instance of instances) {
     const watches = listActive(world, instance)
-    if (!watches.some(isIt) && (kind !== 'interface' || instance.instance.interface?.value !== name)) continue
+    if (
+      !watches.some(isEventTracker) &&
+      (kind !== 'interface' || instance.instance.interface?.value !== name)
+    )
+      continue
     const { role, condition, offset, isStuck, isExcused } = initialStateOf(before, instance)
     if (role === 'off') continue
     const effects = watches.map((watch): TrackerEffect => {
       const effect = findEffect(watch, readAfter(instance, keyOfTracker(watch)))
-      return effect === 'FAULT' && isExcused && !isIt(watch) ? 0 : effect
+      return effect === 'FAULT' && isExcused && !isEventTracker(watch) ? 0 : effect
     })
     // The offset may have come from the former content of this file.
     const isExplained =
@@ -214,8 +222,10 @@ function planBoot(
   const { runsWhileDelayed, isDeafWhileDelayed } = findTraits(first, world.assumption)
   const start = runsWhileDelayed ? 0 : delay
   const times = { notBefore: delay, deafUntil: isDeafWhileDelayed ? delay : 0 }
-  const weighAll = (hasAnswers: boolean) =>
-    new Map(unit.map(instance => [instance, weighBooted(before, instance, hasAnswers, forebears)]))
+  const weighAll = (hasScriptResults: boolean) =>
+    new Map(
+      unit.map(instance => [instance, findConditionAfterLoad(before, instance, hasScriptResults, forebears)]),
+    )
   const conditions = weighAll(false)
   const roleOf = ({ member: instance }: SimulatedInstance): Role => {
     const forebear = forebears?.get(instance)
@@ -233,10 +243,10 @@ function planBoot(
  * Computes the condition of an instance that keepalived has just read, before or after the first run of its scripts, like
  * initialise_tracking_priorities().
  */
-function weighBooted(
+function findConditionAfterLoad(
   before: PreEventState,
   instance: DirectorInstance,
-  hasAnswers: boolean,
+  hasScriptResults: boolean,
   forebears: EventPlan['forebears'],
 ): InstanceCondition {
   const { world } = before
@@ -254,7 +264,7 @@ function weighBooted(
       isReversed: undefined,
     }
     if (isReload && runsScript(world, instance, keyOfTracker(watch))) return findEffect(forward, reading)
-    if (hasAnswers) return findEffect(watch, reading)
+    if (hasScriptResults) return findEffect(watch, reading)
 
     isWaiting ||= waits && watch.weight === 0
     return 0

@@ -45,7 +45,7 @@ export function listTracked({ model }: Pick<SimulatedDirector, 'model'>): Tracke
   return [...findTrackers(model).values()].map(({ tracked }) => tracked)
 }
 
-/** Returns the trackers of a configuration, by `keyOf`. */
+/** Returns the trackers of a configuration, by `keyOfTracker`. */
 export function findTrackers(model: DescribedModel): ReadonlyMap<string, DirectorTracker> {
   return known.getOrInsertComputed(model, () => {
     const byKey = Map.groupBy(model.instances.flatMap(listUses), keyOfTracker)

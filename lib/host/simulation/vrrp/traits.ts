@@ -22,7 +22,7 @@ const since = {
 
 export type Traits = Readonly<Record<keyof typeof since, boolean>> & { readonly version: string }
 
-/** One version for each set of traits, the newest first.  */
+/** The versions to simulate if that of a director is unknown, the newest first. Each has another set of traits. */
 export const typicalVersions: readonly string[] = ['2.4.3', '2.3.2', '2.2.7', '2.2.4', '2.1.5']
 
 export function traitsOf(version: string): Traits {

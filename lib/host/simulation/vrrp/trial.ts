@@ -36,7 +36,7 @@ const latest = new WeakMap<PreEventState, { readonly key: string; readonly trial
 
 /**
  * Runs the trials for a plan, or reuses the last ones if the plan has the same key.
- * Consecutive trackers of a large sync group often have the same effect.
+ * Consecutive trackers of a large sync group often have the same effect. With `isOnce`, only one timer phase is tried.
  */
 export function findTrials(
   election: VrrpElection,
@@ -54,14 +54,15 @@ export function findTrials(
 function runTrials(election: VrrpElection, before: PreEventState, plan: EventPlan, isOnce: boolean): Trial[] {
   const steps = plan.steps.toSorted((one, other) => one.at - other.at)
   const trials: Trial[] = []
-  for (const chance of isOnce ? [zeroTimerPhases] : listTimerPhases(election, before)) {
-    const machine = assembleMachine(before, chance)
+  for (const phases of isOnce ? [zeroTimerPhases] : listTimerPhases(election, before)) {
+    const machine = assembleMachine(before, phases)
     for (const { at, apply } of steps) {
       if (at > machine.now) runMachine(machine, at)
       apply(machine)
     }
     deliver(machine)
     const isCalm = findEarliestRoleChange(machine) === never
+    // If the roles never settle, each VIP that still moves in the second half of the run is restless.
     const restlessFrom = isCalm || runMachine(machine, never) ? never : machine.now / 2
     trials.push({
       machine,
@@ -94,6 +95,7 @@ function listTimerPhases({ instances }: VrrpElection, { world, wiring }: PreEven
   const mixtures = Array.from(
     { length: isSimple ? 0 : instances.length > 40 ? 2 : 12 },
     (_, round): TimerPhases => {
+      // The factors are arbitrary primes. They only make the seeds differ.
       const draw = (instance: DirectorInstance, salt: number): number =>
         scatter(round * 7919 + reportOf(world.reports, instance).order * 104_729 + salt)
       // The members of a sync group have become MASTER together, so those with the same interval send together.
@@ -153,6 +155,7 @@ function findTrialOutcome(
   // Only a plan without a key can change an interface.
   if (plan.key !== undefined && claimed.claims.every(isStill))
     return { after: first, isRestless: false, ...timeless }
+  // `times` alternates between becoming MASTER and leaving that role, so an even index begins a time as MASTER.
   const spans = claimed.claims
     .filter(claim => isUsable(claim, plan.readAfter))
     .map(claim => {

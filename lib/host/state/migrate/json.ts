@@ -1,3 +1,5 @@
+/** Migrates saved JSON, such as state files and snapshots, from format 1 to format 2. */
+
 /**
  * A value of an earlier format, before a schema has checked it.
  * Migrations change it in place, and leave its invalid parts to that schema.

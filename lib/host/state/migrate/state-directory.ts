@@ -1,6 +1,6 @@
 /** What earlier releases have left in the state directory, beside the content of its files. */
 
-/** Up to 0.14.0, the key of the saved log lines lacks its second word, the network namespace. */
+/** Returns the key under which releases up to 0.14.0 saved the log lines: without its second word, the network namespace. */
 export function findFormerLogKey(key: string, namespace: number | string | undefined): string {
   return key.replace(`%20${namespace}`, '')
 }

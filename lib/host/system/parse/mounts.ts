@@ -48,6 +48,7 @@ function move(path: string, from: string, to: string): string {
 export function findMount(path: string, mounts: readonly Mount[]): Mount | undefined {
   const above = mounts.filter(({ place }) => isWithin(path, place))
   const ids = new Set(above.map(({ id }) => id))
+  // Walk down from the top mount (key ''). Among siblings, the shortest mount point covers the others.
   const below = Map.groupBy(above, ({ id, parent }) => (id !== parent && ids.has(parent) ? parent : ''))
   let found: Mount | undefined
   for (let left = above.length; left > 0; left--) {

@@ -60,6 +60,7 @@ class Parser {
   /** The current token; empty at the end of the text. */
   #token = ''
   #isWord = false
+  /** The word that ends a pending here-document. Its lines are skipped. */
   #endOfDocument: string | undefined
 
   constructor(text: string, isBash: boolean) {

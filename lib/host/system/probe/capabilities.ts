@@ -5,7 +5,7 @@ import type { FirewallProbes } from '#firewall/probe/program.ts'
 import { noteGap } from '#probes/gaps.ts'
 import { failure, valueIfOk } from '#probes/outcome.ts'
 
-/** True if this user can read the firewall rules, which needs CAP_NET_ADMIN: bit 12 of CapEff. */
+/** True if the check can read the firewall rules: in the privileged helper, or with CAP_NET_ADMIN (bit 12 of CapEff). */
 export async function hasNetAdmin(probes: FirewallProbes): Promise<boolean> {
   if (probes.helper !== undefined) return true
   const status = await readTextFile('/proc/self/status', 65_536, probes)

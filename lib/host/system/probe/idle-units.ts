@@ -45,7 +45,7 @@ export async function findIdleUnits(
 ): Promise<InactiveService[]> {
   const inEtc = await listNames('/etc', nameLimit, probes)
   const settingsOf = (unit: string) => nameSettings(unit).filter(each => inEtc.includes(each))
-  // systemd forgets a unit that is neither enabled nor running, so the pattern would miss it.
+  // systemd unloads a unit that is neither enabled nor running, and `*.service` would miss it. So name such units too.
   const files = (
     await Promise.all(unitDirectories.map(directory => listNames(directory, nameLimit, probes)))
   ).flat()
@@ -108,7 +108,7 @@ export function namesPort(command: string, settings: readonly string[], port: nu
   )
 }
 
-/** Matches the files to skip: keys, and files that no program reads. */
+/** Matches the names of files to skip: keys, and files that no program reads, such as backups. */
 const skipped = /key|secret|passw|available|\.(?:example|pem|crt|bak|old|orig|rpm\w+|dpkg-\w+)$|~$/i
 /** Matches names that are skipped too, unless they match `enabled`, as ssl.conf and sites-enabled/shop.example.com do. */
 const doubtful = /cert|ssl|example/i

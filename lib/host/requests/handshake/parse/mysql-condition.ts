@@ -34,6 +34,7 @@ WHERE command IN ('Query', 'Execute') AND state LIKE 'Waiting for %lock' AND use
 const rowWaits: string = `SELECT TIMESTAMPDIFF(SECOND, trx_wait_started, CONVERT_TZ(NOW(), @@time_zone, 'SYSTEM'))
 FROM information_schema.innodb_trx WHERE trx_state = 'LOCK WAIT'`
 
+/** Runs the queries. `isReadOnly` is the variable read_only: a read-only MariaDB without a source counts as a broken replica. */
 export async function askMysqlCondition(
   query: Query,
   isReadOnly: boolean | undefined,

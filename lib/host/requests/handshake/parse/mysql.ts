@@ -3,6 +3,7 @@
 import { readPacket } from '../../greeting/mysql.ts'
 import { describeError, describeForeign, type HandshakeResult, namesAddress } from './handshake-result.ts'
 
+/** The packet COM_QUIT. */
 export const quit: string = '\x01\0\0\0\x01'
 const tlsCapability = 0x800
 
@@ -31,6 +32,7 @@ export function readMysqlGreeting(heard: Buffer, ownAddress: string): boolean | 
   return (body.readUInt16LE(at) & tlsCapability) !== 0
 }
 
+/** Classifies an error: `refuses us` if it only concerns the check, `rejects clients` if it concerns all, otherwise `unclear`. */
 export function classifyMysql(code: number, words: string, ownAddress: string): HandshakeResult {
   const isOurHost: boolean = Object.values(hostErrors).includes(code) && namesAddress(words, ownAddress)
   if (isOurHost || loginErrors.includes(code)) return describeError('refuses us', words, `${code}`)

@@ -1,6 +1,5 @@
 /** Derives the replication state of the members of a Patroni cluster from their responses to `/health`. */
 
-/** What `/health` of a member shows about replication. Patroni 3.0 has no `replication_state`. */
 import {
   catchUpSeconds,
   follows,
@@ -16,6 +15,7 @@ export interface PatroniMember {
   readonly isRunning: boolean
   /** The start time of PostgreSQL, in milliseconds since the epoch. */
   readonly started: number
+  /** The time of the last replayed transaction, in the same unit. NaN if the member does not show it. */
   readonly replayed: number
   readonly timeline: number | undefined
   /** The bytes of WAL that the member has written or replayed. */
@@ -86,14 +86,14 @@ export function findReplication(
     if (member.isExcluded || age < replicationGraceSeconds.behind || !(lag >= minLagBytes)) return follows
     return uptime < catchUpSeconds ? { state: 'starting' } : { state: 'behind', seconds: age }
   }
-  // The member may connect with another name and from another address.
-  const hasStranger: boolean = receivers.some(receiver => !all.some(one => isOf(one, receiver)))
-  // A switchover begins a new timeline.
+  // A receiver that fits no member may be this one, under another name and address.
+  const hasUnknownReceiver: boolean = receivers.some(receiver => !all.some(one => isOf(one, receiver)))
+  // Only a lag on the same timeline counts, because a switchover begins a new one.
   const isStale: boolean =
     lag > 0 &&
     member.timeline === leader.timeline &&
     Math.min(age, uptime) >= replicationGraceSeconds.interrupted
-  if (hasStranger && !isStale) return follows
+  if (hasUnknownReceiver && !isStale) return follows
   if (member.isOffline) return { state: 'unknown' }
   return {
     state: 'interrupted',

@@ -42,7 +42,7 @@ export function isLoggedIn(heard: Buffer): boolean {
 /** Parses the messages after an accepted login. Since version 14, they show whether the server is a standby. */
 export function readSession(heard: Buffer): HandshakeResult | undefined {
   let isReadOnly: boolean | undefined
-  // This may concern the whole server, or only the role of the check.
+  // default_transaction_read_only may concern only the role of the check. So it turns "writable" into "unknown".
   let forbidsWrites: boolean = false
   for (const { type, body } of listMessages(heard)) {
     if (type === 'E') return readError(body)
@@ -89,6 +89,7 @@ function findKind(code: string, words: string): HandshakeResult['kind'] {
   // PgBouncer repeats the error of its own login to the server. That concerns all its clients.
   if (code === pgBouncerErrors.code && /server_login_retry/.test(words)) return 'rejects clients'
   // The limit of one role has the same code as a full server.
+  // SQLSTATE 28: login, 3D: no such database, 42501: privilege. 53, 55, 57, 58 and XX: resources, shutdown, internal errors.
   if (/^(?:28|3D|42501)/.test(code) || /too many connections for role/.test(words)) return 'refuses us'
   if (/^(?:5[3578]|XX)/.test(code)) return 'rejects clients'
   return pgBouncerErrors.ours.test(words)

@@ -3,7 +3,6 @@
  * A forbidden CONFIG would leave an entry in the ACL log.
  */
 
-/** The fields of the sections of INFO. */
 import { parseAddress } from '#addresses/address.ts'
 import {
   follows,
@@ -54,7 +53,7 @@ export function readRedisCondition(info: RedisInfo, earlier: RedisInfo = info): 
 
 /**
  * True if INFO must be read again to see whether an error counter still rises.
- * An old rise does not count, but its cause may last.
+ * A counter above 0 may be old. So only a rise counts, and it is only looked for while the server is near the limit.
  */
 export function needsSecondReading(info: RedisInfo): boolean {
   const { refusal, memory, connections } = readRedisCondition(info)

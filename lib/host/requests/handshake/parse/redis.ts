@@ -1,3 +1,5 @@
+/** Writes the commands of the Redis handshake, and parses their responses. A parser returns undefined until it has all bytes. */
+
 import { describeError, describeForeign, type HandshakeResult, handshakeOk } from './handshake-result.ts'
 
 export function writeCommand(...words: readonly string[]): string {

@@ -8,7 +8,8 @@ import {
 
 /**
  * Classifies an SMTP greeting; undefined while it is incomplete.
- * The last line counts: postscreen begins with 220, and may end with 421. A 5xx may come from a block list.
+ * The last line counts: postscreen begins with 220, and may end with 421. A 5xx is unclear: it may come from a block list.
+ * An error that names `ownAddress`, the address of the check, concerns no other client.
  */
 export function readSmtpGreeting(heard: Buffer, ownAddress: string): HandshakeResult | undefined {
   const text: string = heard.toString()
