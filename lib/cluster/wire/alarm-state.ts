@@ -1,10 +1,13 @@
-/** The alarm state that one run of `--about` saves for the next, and its encoding as one line of output. */
+/**
+ * The alarm state that one run of `check_lvs_cluster --about` saves for the next, and its encoding as one line of output.
+ * The monitoring system passes that output back in `--previous`.
+ */
 
 import type { OptionValueType, State } from '@lvs/plugin'
 import { parseState } from '@lvs/plugin/runner'
 import type { AlarmLevels } from './levels.ts'
 
-/** The number of services for one value of `--about`: the main one, and those with a number. */
+/** The services for one value of `--about`: `Clients`, and `Clients 2` and `Clients 3` for new problems during its alarm. */
 export const alarmCount = 3
 
 /** The result of a numbered service. */
@@ -76,9 +79,12 @@ export interface PreviousResults {
 /** The prefix of the output line that contains the saved alarm state. */
 export const memoryLabel = 'for the next check: '
 
+/** Matches the fields of `--previous` before the last output, if that output begins with the saved alarm state. */
 const beforeMemory = new RegExp(`^(?:[^,]*,){${2 + alarmCount}}(?=${memoryLabel})`)
+/** The size limit of the state after decompression. */
 export const maxMemoryBytes: number = 1_000_000
 
+/** Begins the receipt: the line that the output has instead of the state, if `--memory` keeps that in the state directory. */
 export const receiptLabel: string = 'checked at '
 /**
  * Matches the receipt in the value of `--previous`. Nagios writes the end of a line as `\n`.
@@ -135,7 +141,7 @@ export function writeMemory(memory: SavedAlarmState): string {
     ...(memory.lost ?? []),
     ...(trustedUntil || lostAt ? [{ key: '', began: trustedUntil, left: lostAt }] : []),
   ]
-  const pairs = notices.map(notice => notice && [notice.state, notice.text, ...(notice.lines ?? [])])
+  const noticeRows = notices.map(notice => notice && [notice.state, notice.text, ...(notice.lines ?? [])])
   const json = JSON.stringify([
     stamp,
     [...seen],
@@ -143,17 +149,17 @@ export function writeMemory(memory: SavedAlarmState): string {
     state,
     notified.map(each => [...each]),
     ended,
-    pairs,
+    noticeRows,
     ...(isChanging || lost.length > 0 ? [isChanging] : []),
     ...lost.map(({ key, began, part, left }) => [key, began, part, left]),
   ])
-  // Not imported: it would slow down each start.
+  // zlib is loaded on demand, because an import would slow down each start.
   return memoryLabel + process.getBuiltinModule('node:zlib').deflateSync(json).toString('base64url')
 }
 
 /** Decodes the alarm state in an output. Returns undefined if it is missing or damaged. */
 export function readMemory(output: string): SavedAlarmState | undefined {
-  // In a long output, it is the first line that `--previous` has. Names in other lines may look like it.
+  // `--previous` may begin with the state. That place comes first, because a name in another line may look like the label.
   const at = beforeMemory.exec(output)?.[0].length ?? output.lastIndexOf(memoryLabel)
   if (at < 0) return undefined
   const packed = Buffer.from(/^[\w-]*/.exec(output.slice(at + memoryLabel.length))?.[0] ?? '', 'base64url')

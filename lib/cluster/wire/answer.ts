@@ -1,6 +1,6 @@
 /**
- * The schema of the JSON that an agent sends about its host: its instances, its IPVS table and its log.
- * `catch` drops a value that only a later agent knows.
+ * The schema of a host's view: the JSON that an agent sends about its VRRP instances, its IPVS table, its traffic and its log.
+ * `lenient` and `catch` drop a value that only a later agent knows, instead of refusing the whole response.
  */
 
 import { type ServiceReadiness, socketStates } from '@lvs/checks/facts'
@@ -42,6 +42,7 @@ import { sectionsSchema } from './settings/schema.ts'
 import { segmentsSchema, servedSchema, serverTrafficSchema, sourcesSchema } from './traffic.ts'
 import { sentTunnel, tunnelEnds } from './tunnels.ts'
 
+/** Why keepalived does not run a script, according to its log. */
 const refusal = z.enum(refusals).optional()
 const program = z.string().regex(plainProgram)
 const priority = z.int().min(0).max(255)
@@ -164,22 +165,26 @@ const counters = z.object({
 /** The traffic of a virtual server, since it was added to the table. */
 export type IpvsCounters = TypeOf<typeof counters>
 
+/** The real servers of a virtual server, each as `[address, port, method, weight, connections]`. */
 const servers = z.array(z.tuple([name, amount, name, amount, amount]))
 const row = z.object({
   key: name,
   scheduler: name,
+  /** Set if the sorry server is active, in an entry that looks like that of a real server. */
   hasSorryTwin: z.literal(true).optional(),
   servers,
 } satisfies KeysOf<TableRow>)
 
-const prints = z.string().max(20_000).optional()
-const load = z.object({
+/** Fingerprints of connections, four characters each. They show which connections the sync daemon has copied. */
+const fingerprints = z.string().max(20_000).optional()
+const connectionsOfService = z.object({
   key: name,
   open: z.array(amount),
-  idle: prints,
-  busy: prints,
-  closed: prints,
+  idle: fingerprints,
+  busy: fingerprints,
+  closed: fingerprints,
 } satisfies KeysOf<VirtualServerConnections>)
+/** Statistics from the beginning of the IPVS list of connections. `isWhole`: they cover the whole list. */
 const sample = z.object({
   isWhole: z.boolean(),
   hasFingerprints: z.boolean(),
@@ -191,13 +196,14 @@ const sample = z.object({
 } satisfies KeysOf<ConnectionListStatistics>)
 const kernel = z.object({
   settings: z.record(id, z.number()).refine(each => Object.keys(each).length <= 50),
-  services: z.array(load).optional(),
+  services: z.array(connectionsOfService).optional(),
   sample: sample.optional(),
 } satisfies KeysOf<SimulatedIpvsState>)
 
 const link = z.object({
   device: name,
   addresses: arrayOf(z.tuple([name, z.int().min(0).max(32)]), 200),
+  /** The sysctl promote_secondaries. */
   promotes: optionalBoolean,
 } satisfies KeysOf<Link>)
 
@@ -220,6 +226,7 @@ const history = z.object({
 })
 export type LogHistory = TypeOf<typeof history>
 
+/** What an agent sends about its own host. */
 export const sentView = z.object({
   /** The VRRP instances. Absent if the host is not a director, or if the check cannot read its addresses. */
   instances: arrayOf(instance, 2_000).optional(),

@@ -18,7 +18,7 @@ const text = longText.transform(clean)
 /** A name with safe characters only, because it becomes a part of commands and of files. */
 const word = z.string().regex(/^[\w:][\w .:/@+-]{0,99}$/)
 
-const need = z.object({
+const requirement = z.object({
   kind: z.enum([
     'keepalived',
     'service',
@@ -33,19 +33,20 @@ const need = z.object({
   ]),
   /** `keepalived`, `TCP 80`, `net.ipv4.ip_forward`, `ip_vs_ftp`, an address, an interface, the number of a mark, `TCP 80 to 192.0.2.10`. */
   name: word,
-  /** Of a setting. */
+  /** The value of a sysctl, for the kind `setting`. */
   value: z
     .string()
     .regex(/^[\d -]{1,30}$/)
     .optional(),
   /** The interface of an address. */
   device: word.optional(),
-  /** Of an interface: `bond`, `vlan`. */
+  /** The type of an interface: `bond`, `vlan`. */
   type: word.optional(),
 })
 /** Something that the cluster needs from a host, and that a reboot removes. */
-export type BootRequirement = TypeOf<typeof need>
+export type BootRequirement = TypeOf<typeof requirement>
 
+/** Why a boot does not do what a file says, such as a disabled unit. `name` is the unit, file, interface or container. */
 const obstacle = z.object({
   reason: z.enum(reasons),
   name: z.string().regex(/^[^-]/).pipe(text),
@@ -62,20 +63,23 @@ const bootOutcomeSchema = z.object({
   place: text.optional(),
   // A reason that only a later agent knows must not spoil the fact.
   obstacle: lenient(obstacle),
-  /** The position of a gap that may hide what restores it. */
+  /** The index in `gaps` of an unread source that may restore it. */
   hiddenBy: z.int().min(0).optional(),
 })
 /** Whether a reboot restores a requirement, and by what. */
 export type BootOutcome = TypeOf<typeof bootOutcomeSchema>
 
-const fact = need.extend(bootOutcomeSchema.shape)
+const fact = requirement.extend(bootOutcomeSchema.shape)
 export type BootFact = TypeOf<typeof fact>
 
 const answer = z.object({
   facts: arrayOf(fact, maxFacts),
   gaps: arrayOf(gap, 100),
   hasSystemd: z.boolean(),
-  /** With reload_check_config, every mistake in keepalived.conf prevents the start. `insecure`: it has scripts, but no enable_script_security. */
+  /**
+   * Set with reload_check_config: every mistake in keepalived.conf then prevents the start.
+   * `insecure`: the file has scripts, but no enable_script_security.
+   */
   strict: z.enum(['yes', 'insecure']).optional().catch('yes'),
 })
 export type BootAnswer = TypeOf<typeof answer>

@@ -29,7 +29,8 @@ const refusal = z.object({ text: longText, actions: actions.optional() }).option
 
 /**
  * Returns the content of a response, which its own schema must still check, or undefined if the output is not a response.
- * The results of checks have their `format` and their `problem` inside of `packed`, so their own schema reads both.
+ * With `format`, it fails for another format number, and if the agent has sent a `problem` instead of the content.
+ * The results of checks pass no `format`: they have both keys inside of `packed`, so their own schema reads them.
  */
 export function readEnvelope(output: string, format?: AnswerFormat): Outcome<unknown> | undefined {
   try {

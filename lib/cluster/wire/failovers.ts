@@ -1,6 +1,6 @@
 /**
- * The schema of the failovers that the monitoring host has seen.
- * They outlast the journal of the settings, so they have checksums of their own.
+ * The schema of the failovers that the monitoring host has seen. One only counts as evidence while the settings are the same.
+ * The journal of changed settings expires earlier, so each failover keeps checksums of the settings.
  */
 
 import type { TypeOf } from '@lvs/host/data'
@@ -11,7 +11,7 @@ export const maxFailovers: number = 16
 
 const hostSumsSchema = z.object({
   host: name,
-  /** The checksum of the packed texts. While it is the same, they need no unpacking. */
+  /** The checksum of the packed settings. While it is the same, they need no unpacking. */
   packed: amount,
   /** The checksum of each section. An unreadable section has none. */
   sections: arrayOf(z.object({ name, sum: optionalAmount }), 200),
@@ -32,7 +32,7 @@ const failoverSchema = z.object({
   /** The time of the failover according to the log, or else that of the last run before it. */
   time,
   vips: names,
-  /** The keys of the services. */
+  /** The keys of the services that have worked after the failover, and of those that have not. */
   served: names,
   failed: names,
   /** The checksums of the hosts in the last run before the failover. */

@@ -14,6 +14,7 @@ export interface FloatingAddressState {
   readonly isHeld: boolean | undefined
 }
 
+/** Returns the instance that a floating address follows: the one that the site file names, or else the only one. */
 export function findInstance<Named extends { readonly name: string }>(
   { instance }: FloatingAddress,
   instances: readonly Named[],
@@ -31,11 +32,12 @@ export function listFloatingStates(
     if (instance === undefined) return []
     const isBound = addresses?.includes(floating.address)
     const isMaster = instance.role === 'unknown' ? undefined : instance.role === 'MASTER'
+    // `floating.bound` says which directors should have the address on an interface: `master`, `all` or `none`.
     return { host, instance, isBound, isHeld: floating.bound === 'master' ? isBound : isMaster }
   })
 }
 
-/** True unless exactly one director is MASTER, and holds the address. */
+/** True unless exactly one director is MASTER, and holds the address. False if no director shows whether it holds it. */
 export function isUnsettled(floating: FloatingAddress, views: readonly HostView[]): boolean {
   const known = listFloatingStates(floating, views).filter(({ isHeld }) => isHeld !== undefined)
   const vipOwners = known.filter(({ isHeld }) => isHeld)

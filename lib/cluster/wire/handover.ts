@@ -14,7 +14,7 @@ export const handoverLabel: string = 'for the next node: '
 
 /** The handover line of the last output. Both keys are absent if that output has none. */
 export interface Handover {
-  /** When a node has taken the service over. Its state directory has the same number, so it recognizes its own lines. */
+  /** The time at which a node has taken the service over. That node saves it too, and so recognizes its own lines. */
   readonly term?: number
   readonly packed?: string
 }
@@ -38,7 +38,7 @@ interface HandoverOptions {
   readonly handover?: Handover | null | undefined
 }
 
-/** True if these occurrences continue the last result of the service. That is always so on a single node. */
+/** True if this node has written the last result of the service, so its saved occurrences are current. Always so on one node. */
 export function hasTakenOver(
   occurrences: Occurrences | undefined,
   { about, handover }: HandoverOptions,
@@ -47,6 +47,7 @@ export function hasTakenOver(
   return handover.term !== undefined && handover.term === occurrences?.terms?.[about]
 }
 
+/** Appends the handover line to the `memory` of a finding: the lines that its output keeps for the next run. */
 export function addHandover(finding: Finding, handover: Handover | null | undefined): Finding {
   if (handover?.packed === undefined) return finding
   const own: string = `${handoverLabel}${handover.term}.${handover.packed}`

@@ -40,8 +40,8 @@ export interface HistoryPeriod extends PeriodHeader {
   readonly snapshots: readonly (StoredSnapshot & { readonly time: number })[]
 }
 
-export function nameSnapshot(heading: PeriodHeader, time: number): string {
-  const { key, recorder, number, start, interval, state, verdict } = heading
+export function nameSnapshot(header: PeriodHeader, time: number): string {
+  const { key, recorder, number, start, interval, state, verdict } = header
   return [key, recorder, number, start, interval, state, verdict, time, 'json'].join('.')
 }
 
@@ -77,11 +77,11 @@ export function listPeriods(files: readonly StoredSnapshot[]): HistoryPeriod[] {
 }
 
 /** The tolerance of the schedule in milliseconds. Runs take different times, and two of them may record in the wrong order. */
-const slack: number = 60_000
+const toleranceMs: number = 60_000
 
-/** True if a snapshot at this time comes on schedule after the period. */
+/** True if a snapshot at this time comes on schedule: at most 1.5 intervals after the end of the period. */
 export function isOnSchedule({ end, interval }: HistoryPeriod, time: number): boolean {
-  return time > end - slack && time <= end + interval * 1_500 + slack
+  return time > end - toleranceMs && time <= end + interval * 1_500 + toleranceMs
 }
 
 export type HistoryGapReason = 'removed' | 'clock' | 'pause'

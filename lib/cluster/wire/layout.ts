@@ -32,6 +32,7 @@ const healthCheck = z.object({
   timeout: optionalAmount,
   /** The page, only if the check is known to request exactly one. */
   page: pageRequest.optional(),
+  /** True if the check compares the body with a digest or a regex. */
   comparesPage: optionalBoolean,
 })
 export type HealthCheck = TypeOf<typeof healthCheck>
@@ -41,6 +42,7 @@ const server = z.object({
   port,
   method: z.enum(['DR', 'NAT', 'TUN']),
   weight: z.number().optional(),
+  /** Set for the sorry server. */
   isSorry: flag,
   /** The health checks. undefined if they are unknown, or differ between the directors. */
   checks: z.array(healthCheck).optional(),

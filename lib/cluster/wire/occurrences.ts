@@ -41,13 +41,16 @@ const alarmSchema = z.object({
   source: z.enum(trafficSources),
   services: names,
   isCritical: z.boolean(),
+  /** The seconds for which the impact has lasted, and when it was last seen. */
   lasted: amount,
   lastImpact: time,
+  /** Of a slow alarm: the milliseconds from which a response counts as slow, and the share of the slow requests. */
   minMs: optionalAmount,
   slowShare: optionalAmount,
   /** The counts for the text of the alarm (`shown`), and those from which a repair must differ (`proof`). */
   shown: windowSchema,
   proof: windowSchema,
+  /** The servers that differ from their siblings. */
   outliers: arrayOf(z.object({ name, proof: windowSchema }), clusterLimits.partsOfAlarm),
 })
 /** The last evidence that real clients were affected. */
@@ -56,6 +59,7 @@ export type TrafficAlarm = TypeOf<typeof alarmSchema>
 /** What a rate of clients counts. Each rate is per second. */
 const unit = z.enum(['request', 'connection'])
 
+/** A silence: the real clients of a service have stopped coming. */
 const silenceSchema = z.object({
   unit,
   /** The rates before and during the silence. */
@@ -102,6 +106,7 @@ export const occurrenceSchema = z.object({
   active: optionalNames,
   /** Of an outage: the pool that is down. */
   pool: optionalName,
+  /** Of an outage: only a test request to a page has shown it, with a 5xx. */
   isOfPage: flag,
   /** Of a source: its host, who has queried that host, and in how many runs it has failed since. */
   host: optionalName,
@@ -109,6 +114,7 @@ export const occurrenceSchema = z.object({
   misses: z.int().min(0).optional(),
   /** Of a source: the services whose failures it has shown in its last run. */
   alarms: optionalNames,
+  /** Of a source: only a run with many requests can see its failure. */
   needsRequests: flag,
   alarm: lenient(alarmSchema),
   /** Of an alarm about clients that have vanished. */
@@ -135,6 +141,7 @@ export const occurrencesSchema = z.object({
   /** When the runs of the last minute have ended. Each has sent test requests. */
   recentRuns: lenient(arrayOf(time, clusterLimits.occurrences)),
   rates: lenient(arrayOf(clientRateSchema, 20_000)),
+  /** Only with several monitoring nodes. */
   terms: termsSchema.optional(),
   /** When the first run of this file began. Absent if that is unknown. */
   since: optionalTime,

@@ -39,7 +39,7 @@ import {
 import { replicationSchema } from './replication.ts'
 import { sourcesSchema, trafficSchema } from './traffic.ts'
 
-const seen = z.enum(observations).catch('unknown')
+const yesNoUnknown = z.enum(observations).catch('unknown')
 
 const defect = z.object({
   kind: z.enum(defectKinds).catch('check fails'),
@@ -47,6 +47,7 @@ const defect = z.object({
   detail: optionalName,
 } satisfies KeysOf<Defect>)
 
+/** How a failing health check differs from a request of the agent that the server has answered. */
 const contrast = z.object({
   of: z.enum(contrastKinds),
   check: name,
@@ -57,10 +58,11 @@ const contrast = z.object({
 const server = z.object({
   name,
   address: name,
+  /** The host name in the file, if nginx makes a server of each of its addresses. */
   ofName: optionalName,
-  inUse: seen,
+  inUse: yesNoUnknown,
   whyUnused: lenient(z.enum(unusedReasons)),
-  alive: seen,
+  alive: yesNoUnknown,
   defect: defect.optional(),
   contrast: lenient(contrast),
   role: z.enum(roles).catch('unknown'),
@@ -78,9 +80,11 @@ const pool = z.object({
   name,
   services: names,
   servers: arrayOf(server, limits.backEnds),
+  /** The role that the health check of the pool asks for, such as `leader`. */
   needs: z.enum(poolNeeds).catch('any'),
   usesAllBackups: flag,
   isPartial: flag,
+  /** The pools that get its clients if it fails, or whose clients it gets. */
   detours: arrayOf(name, 100).optional(),
   noticeSeconds: optionalSeconds,
   queued: optionalAmount,
@@ -134,6 +138,7 @@ const wholeProgram = z
   })
 export type SentProgram = TypeOf<typeof wholeProgram>
 
+/** A program with an invalid tree keeps its name and its services, and its pools count as unknown. */
 export const programSchema = z.union([
   wholeProgram,
   z.object({ name, services: names }).transform((each): SentProgram => withoutTree(each)),

@@ -1,3 +1,5 @@
+/** The schemas of the replication state of databases, as a check reports it and as a snapshot lists it. */
+
 import type { DatabaseResult } from '@lvs/checks/facts'
 import type { TypeOf } from '@lvs/host/data'
 import { maxReplicas, type Replication, replicationReasons, replicationStates } from '@lvs/host/requests'
@@ -32,6 +34,7 @@ export const databaseSchema = z.object({
   isReadOnly: optionalBoolean,
   replication: replicationSchema.optional(),
   replicas: arrayOf(replicationSchema.extend({ address: name }), maxReplicas).optional(),
+  /** Why `replication` and `replicas` are absent. */
   hidden: reason,
 } satisfies KeysOf<DatabaseResult>)
 

@@ -26,6 +26,7 @@ import {
 } from './fields.ts'
 import { observedSchema } from './observed.ts'
 
+/** A part of a sentence that the monitoring host may replace, such as "this host" by a name. `text` is its default. */
 const placeholder = z.object({
   of: z.enum(['host', 'asker', 'peer', 'pair', 'address', 'forecast']),
   text,
@@ -62,6 +63,7 @@ export const problemSchema = z.object({
   /** The same with its placeholders, if it has any. */
   phrase: lenient(phrase),
   about: lenient(about.partial()),
+  /** What the problem means for clients. `nothing yet`: it is only a risk. */
   clients: z.enum(['all fail', 'some fail', 'slow', 'nothing yet', 'unknown']).optional().catch('unknown'),
   values: lenient(values),
   actions: lenient(actions),
@@ -83,7 +85,7 @@ export const sentReport = z
     problems: arrayOf(problemSchema, 50),
     /** What the check has observed. */
     observed: lenient(observedSchema),
-    /** The states that its call gives to rules. */
+    /** The states that --state of this call gives to rules. */
     states: lenient(states),
     metrics: z.array(
       z.object({
@@ -106,7 +108,7 @@ export const sentReport = z
     /** When the first certificate of a service expires, or one of its issuers. */
     certificateEnd: lenient(certificateEnd),
   })
-  // The diagnosis only looks at problems.
+  // The diagnosis only reads the problems, so a report that is not OK must have one.
   .refine(each => each.state === 'OK' || each.problems.some(one => one.state !== 'OK'))
 
 export const reportSchema = sentReport.safeExtend({

@@ -21,8 +21,8 @@ export const savedSnapshotLimit: number = 64_000_000
 /** Limits on the content. Each object and each value costs far more memory than its characters. */
 const max = { objects: 1_000_000, values: 4_000_000, clusters: 200, directors: 100 }
 /**
- * Limits on the work that a file can cause. A view shows each part on each director.
- * A prediction simulates each failure for all instances, and for all problems.
+ * Limits on the work that a file can cause, as products of two counts:
+ * directors × parts (servers, VIPs, services), trackers × instances, and real servers × problems.
  */
 const maxPairs = { parts: 1_000_000, trackers: 1_000_000, problems: 50_000_000 }
 
@@ -50,7 +50,9 @@ function isNotFinite(value: unknown): boolean {
   return typeof value === 'number' && !Number.isFinite(value)
 }
 
-/** Schemas with higher limits. The checks of this host pass no envelope, so their results may be longer than those of an agent. */
+/**
+ * Schemas with higher limits. The results of this host's own checks were never validated, so they may be longer than an agent's.
+ */
 const wider = new Map<z.core.$ZodType, z.ZodType>([
   [field.name, z.string().max(1_100)],
   [field.text, z.string().max(100_000)],
@@ -59,7 +61,7 @@ const wider = new Map<z.core.$ZodType, z.ZodType>([
 ])
 
 /**
- * Derives the schema for a saved file, which replaces no invalid value.
+ * Derives the schema for a saved file. It refuses an invalid value where the original schema would replace it (`catch`).
  * A list may be ten times as long, and stops at its first error.
  */
 function adapt(schema: z.core.$ZodType): z.ZodType {
@@ -78,6 +80,7 @@ function findMaxItems(array: z.ZodArray): number {
   return z.toJSONSchema(array.clone({ ...array.def, element: z.unknown() })).maxItems ?? 20_000
 }
 
+/** The schema of a saved snapshot. It also refuses duplicate names, and too many directors. */
 const savedSnapshotSchema = (adapt(snapshotSchema) as z.ZodType<Snapshot>).superRefine(
   ({ layout, views, sources = [], origins = [] }, context) => {
     const lists: readonly [path: string, names: readonly string[], longest?: number][] = [
@@ -145,6 +148,7 @@ export function readSavedSnapshot(file: string): Outcome<SavedSnapshot> {
   return refuse(shorten(clean(text), 300))
 }
 
+/** Refuses a file that exceeds `maxPairs`. */
 function limitWork(saved: SavedSnapshot): Outcome<SavedSnapshot> {
   const snapshots = [saved.snapshot, ...(saved.others ?? [])]
   const parts = sumBy(
@@ -188,6 +192,7 @@ function parseJson(text: string): Outcome<unknown> {
   }
 }
 
+/** Returns the size limit that the text exceeds. Commas and brackets estimate its values and objects before it is parsed. */
 function findExceeded(text: string): string | undefined {
   if (Buffer.byteLength(text) > savedSnapshotLimit) return formatSize(savedSnapshotLimit)
   let [objects, values] = [0, 0]
@@ -200,8 +205,8 @@ function findExceeded(text: string): string | undefined {
 }
 
 /**
- * Returns the path of the first value that a schema has replaced or dropped.
- * The lists of a configuration hide theirs from adapt().
+ * Returns the path of the first value that the schema has replaced or dropped, or undefined if there is none.
+ * adapt() cannot remove the `catch` inside the lists of a configuration.
  */
 function findChange(read: unknown, sent: unknown): PropertyKey[] | undefined {
   if (typeof read !== 'object' || read === null) return read === sent || isNotFinite(read) ? undefined : []

@@ -42,7 +42,7 @@ const source = z.object({
   copy: optionalText,
   /** The id that selects the lines with `@ID` in a new file. */
   configId: name,
-  /** The director has sent this model in this run, or has shown that keepalived still uses it. */
+  /** Set if the director has sent this model in this run, or has shown that keepalived still uses it. */
   isCurrent: flag,
   /** Why the director has not described itself. */
   silence: z.object({ text, hint: actions.optional() }).optional(),
@@ -57,7 +57,7 @@ const directAnswer = z.object({
   from: z.enum(['monitoring host', 'agent']),
   /** When it arrived. */
   time: optionalTime,
-  /** Set if the request failed. `rule` is a rule of check_vip_service. */
+  /** Set if the request failed. `rule` is a rule of check_vip_service. `doesHurt` is false for a mere risk. */
   problem: z.object({ rule, symptom: text, doesHurt: z.boolean() }).optional(),
   certificateEnd: certificateEnd.optional(),
   database: databaseSchema.optional(),
@@ -99,7 +99,7 @@ const origin = z.object({
 export type ConfigurationOrigin = TypeOf<typeof origin>
 
 export const snapshotSchema = z.object({
-  /** Set if nothing was checked: the reason. */
+  /** Set if nothing was checked: the reason. `isCutOff`: the monitoring host has lost its own link or router. */
   problem: problemSchema.pick({ text: true, actions: true }).extend({ isCutOff: flag }).optional(),
   layout: layoutSchema,
   /** When the checks began and ended. */

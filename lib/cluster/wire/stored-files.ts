@@ -12,6 +12,11 @@ const MB: number = 1_000_000
 const hour: number = 3_600_000
 const day: number = 24 * hour
 
+/**
+ * The kinds of files. A key replaces the `*` in `name`. `schema: 'wire'` is JSON, and `lifetime` is in milliseconds.
+ * `readers: 'owner'`: each user has a private file. `monitoring`: root and the monitoring system continue each other's file.
+ * `not root`: the monitoring system loads the file of root, but no other user loads that of the monitoring system.
+ */
 export const clusterFiles = {
   // Agents save these files.
   /** The cached description of this director. It expires, because two builds may have the same version. */
@@ -25,8 +30,9 @@ export const clusterFiles = {
 
   // The monitoring host saves these files.
   description: { name: '*', schema: 'text', readers: 'monitoring' },
+  /** `apart` if the description of a director needs a request of its own, or else `one`. */
   descriptionCalls: { name: '*-calls', schema: 'text', readers: 'monitoring' },
-  /** The command that generates the monitoring objects. root pastes it. */
+  /** The command that generates the monitoring objects. An alarm shows it, and root may paste it. */
   objectsCommand: { name: '*', schema: 'text', readers: 'not root' },
   usedPools: { name: 'pools-*', schema: 'wire', readers: 'monitoring' },
   settings: {
@@ -40,8 +46,9 @@ export const clusterFiles = {
   certificates: { name: 'certificates-*', schema: 'wire', readers: 'owner', maxBytes: 16 * MB },
   /** Snapshots and outputs for the other services. Each reader limits their age with --shared. */
   shared: { name: '*', schema: 'text', readers: 'owner', maxBytes: 64 * MB },
-  /** The history. Like the pager, it keeps a limited number of files. */
+  /** The snapshot history. Like `pager`, it has a limited number of files. */
   history: { name: 'history.*', schema: 'text', format: 2, readers: 'owner', maxBytes: 8 * MB },
+  /** The alarm state of `--memory`. */
   pager: { name: 'pager.*', schema: 'text', readers: 'owner' },
   /**
    * The occurrences. `maxAhead` allows for two runs that end in the wrong order.

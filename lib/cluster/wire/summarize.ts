@@ -20,7 +20,9 @@ export function summarize(result: FindingOf): Omit<Report, 'host' | 'check' | 't
   const finding = result as Finding
   const statements: Finding[] = statementsOf(finding)
   const problems = worstFirst(statements.filter(({ state }) => state !== 'OK'))
-  const excused = statements.find(({ rule, state }) => rule === 'firewall-unreadable' && state === 'OK')
+  const acceptedFirewallGap = statements.find(
+    ({ rule, state }) => rule === 'firewall-unreadable' && state === 'OK',
+  )
   const shares = statements.filter(
     ({ rule = '', advice }) => advice && (rule in shareRules || rule === 'real-servers-full'),
   )
@@ -29,7 +31,7 @@ export function summarize(result: FindingOf): Omit<Report, 'host' | 'check' | 't
   return {
     ...(shares.length > 0 && { shares: shares.slice(0, 3).map(toProblem) }),
     ...(stoppers.length > 0 && { stoppers: stoppers.slice(0, 3).map(toProblem) }),
-    ...(excused && { filterGrant: excused.actions?.[0]?.command ?? '' }),
+    ...(acceptedFirewallGap && { filterGrant: acceptedFirewallGap.actions?.[0]?.command ?? '' }),
     ...(gaps.length > 0 && { unchecked: gaps.map(shortenGap) }),
     state: finding.state,
     observed: observedIn(finding),
@@ -90,6 +92,7 @@ function isAboutCertificate({ rule }: Finding): boolean {
   return hasTrait(rule, 'certificate')
 }
 
+/** Returns the deepest findings that are not OK. The search stops at a finding about a certificate. */
 function reasonsOf(finding: Finding): Finding[] {
   const failed = finding.children.filter(({ state }) => state !== 'OK')
   return failed.length === 0 || isAboutCertificate(finding) ? [finding] : failed.flatMap(reasonsOf)

@@ -43,6 +43,10 @@ const failure = z.object({
   isMisrouted: flag,
 } satisfies KeysOf<RequestFailure>)
 
+/**
+ * The requests that have ended within `seconds`, `age` seconds before the snapshot. `ms` is their response time.
+ * `late` counts those of a second or more, and `denied` the 4xx that are not failures.
+ */
 const bucketKeys = {
   age: seconds,
   seconds,
@@ -57,6 +61,7 @@ const bucketKeys = {
 const isPossible = ({ requests, failed }: Sample): boolean => failed <= requests
 const bucket = z.object(bucketKeys).refine(isPossible)
 const sample = z.object({ requests: amount, failed: amount }).optional()
+/** Counts of client addresses: all (`count`), the affected ones (`hurt`), and those that have only got 4xx (`rejected`). */
 const visitors = z
   .object({
     count: amount,
@@ -86,15 +91,19 @@ const traffic = z.object({
   source: z.enum(trafficSources),
   /** The time buckets of the recent traffic. */
   buckets: arrayOf(bucket, maxBuckets),
+  /** The long-term history, newest first. */
   past: arrayOf(pastBucket, maxPastBuckets).optional(),
   usual: z
     .object({ share: share.optional(), ms: optionalAmount } satisfies KeysOf<TrafficBaseline>)
     .optional(),
   /** The number of errors that are not counted, because only one or two visitors had them. */
   lone: optionalAmount,
+  /** The most frequent 4xx that has not counted as a failure. `isWide`: many clients get it. */
   rejected: z.object({ code, share, isWide: flag }).optional(),
   slowShare: share.optional(),
+  /** The seconds since each of the last clients from other networks has got a response. */
   remote: arrayOf(seconds, remoteClients.regular).optional(),
+  /** Set if the numbers are an estimate: the source has only shown one of so many. */
   oneIn: amount.min(1).optional(),
 } satisfies KeysOf<Traffic>)
 
@@ -129,7 +138,7 @@ export const serverTrafficSchema = lenient(arrayOf(ofServer, 20_000))
 export const servedSchema = z.object({ keys: names, traffic: trafficList })
 export type Served = TypeOf<typeof servedSchema>
 
-/** The TCP segments of a host. It only adds `pings` and `others` if it has resent many. */
+/** The TCP segments of a host, in which a resent one counts as failed. `pings` and `others` are only sent if many were resent. */
 export const segmentsSchema = z.object({
   traffic,
   /** The pings to each neighbour that responds. Only a server of the configuration has its address. */

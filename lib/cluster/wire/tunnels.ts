@@ -13,6 +13,7 @@ const family = z.literal([4, 6])
 /** What a director sends to some real servers. */
 export const sentTunnel = z.object({
   tunnel,
+  /** The address family of the packets in the tunnel. */
   inner: family,
   /** Empty for a firewall mark. */
   vips: names,
@@ -21,6 +22,7 @@ export const sentTunnel = z.object({
 })
 export type SentTunnel = TypeOf<typeof sentTunnel>
 
+/** What a tunnel device demands of a packet: its outer addresses, and with GRE a checksum or a key. */
 const limits = z.object({
   local: optionalName,
   remote: optionalName,
@@ -33,6 +35,7 @@ const device = z.object({
   kind: optionalName,
   flags: names,
   mtu: amount,
+  /** Set if the device only decapsulates this address family. */
   carries: family.optional(),
   limits: limits.optional(),
   addresses: names,
@@ -44,6 +47,7 @@ export const tunnelEnds = z.object({
   devices: arrayOf(device, 100),
   /** undefined if they are unknown. */
   ports: arrayOf(z.object({ port, family, isGue: z.boolean(), local: optionalName }), 100).optional(),
+  /** The VIPs of TUN that the host lacks. `isArpQuiet`: a VIP can be added to lo without a change of the ARP settings. */
   absent: z.object({ vips: arrayOf(name, 2_000), isArpQuiet: z.boolean() }).optional(),
 })
 export type TunnelEnds = TypeOf<typeof tunnelEnds>

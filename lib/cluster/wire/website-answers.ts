@@ -12,8 +12,8 @@ const dayMs: number = 86_400_000
 export const intervals = { page: 300_000, certificate: 3_600_000 } as const
 
 /**
- * Returns the thresholds of a certificate, in days before it expires.
- * Issuers renew one when a third of its time is left, and some certificates only last for hours.
+ * Returns the thresholds of a certificate, in days before it expires: a sixth of its lifetime, at most 14 days, and half of that.
+ * Issuers renew a certificate when a third of its lifetime is left, and some only last for hours.
  */
 export function findLimits({ start, end }: NonNullable<WebsiteAnswer['certificate']>): {
   readonly warning: number
@@ -25,7 +25,7 @@ export function findLimits({ start, end }: NonNullable<WebsiteAnswer['certificat
 
 /**
  * True if the certificate is about to expire.
- * One for other names does not count: clients that accept it accept an expired one too.
+ * One for other names (`isForeign`) does not count: clients that accept it accept an expired one too.
  */
 export function isExpiring({ certificate }: Pick<WebsiteAnswer, 'certificate'>, now: number): boolean {
   if (certificate === undefined || certificate.isForeign) return false
@@ -33,8 +33,8 @@ export function isExpiring({ certificate }: Pick<WebsiteAnswer, 'certificate'>, 
 }
 
 /**
- * Returns what the certificate of a website has lost: its matching name, or trust.
- * Some websites never have a valid certificate, so only a loss counts.
+ * Returns what the certificate at the VIP has lost: its matching name, or trust. `named` and `trusted` are the times at which the
+ * website last had these. Some websites never have a valid certificate, so only a loss counts.
  */
 export function findCertificateLoss({
   standby,
@@ -52,7 +52,11 @@ export function acceptCertificate(answer: WebsiteAnswer, confirmed: number): Web
   return isAccepted ? { ...answer, named: undefined, trusted: undefined } : answer
 }
 
-/** Rates the response to a request. `unproven`: it has never worked, and the proxy may refuse the monitoring host on purpose. */
+/**
+ * Rates the response to a request. A 4xx only fails a URL that the site file lists (`listed`).
+ * A failure is `bad` for such a URL, and after an earlier response has counted (`isProven`). So is a 5xx of a page that the proxy
+ * is known to have (`discovered`). Any other is `unproven`: the proxy may refuse the monitoring host on purpose.
+ */
 export function ratePage({
   kind,
   answer,

@@ -57,7 +57,10 @@ const visit = z.object({
   pool: optionalName,
   /** Set if the request goes to the own address of this director, and not to the VIP. */
   standby: optionalName,
-  /** `listed`: the site file has this URL. `doubtful`: a healthy website may fail it. */
+  /**
+   * `listed`: the site file has this URL. `discovered`: the proxy leads its `/` to a pool. `doubtful`: a healthy site may fail
+   * it.
+   */
   kind: z.enum(['listed', 'discovered', 'doubtful']),
   /** True if the request is not sent, because its pool or its service is down, and has an alarm of its own. */
   isPaused: flag,

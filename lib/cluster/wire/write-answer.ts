@@ -30,12 +30,13 @@ export const logNotes = {
 export const answerFormat = 2
 
 /** The maximum size of a response in bytes. NRPE silently cuts one at 64 KiB. */
-const limit = 60_000
+const maxBytes = 60_000
 
+/** The entry among the sources that tells the monitoring host that the traffic was dropped. */
 const droppedTraffic: SourceReport = {
   name: 'the traffic',
   isReadable: false,
-  reason: `the answer of the agent would exceed the limit of ${limit} bytes`,
+  reason: `the answer of the agent would exceed the limit of ${maxBytes} bytes`,
   hidesRequests: true,
 }
 
@@ -51,47 +52,47 @@ export function writeAnswer(
 ): string {
   const whole = { format: answerFormat, version, problem, began, ended, results: reports, view }
   const plain = renderFacts(whole)
-  if (Buffer.byteLength(plain) + reserved < limit) return `${plain}\n`
+  if (Buffer.byteLength(plain) + reserved < maxBytes) return `${plain}\n`
   const kernel = view?.kernel && { settings: view.kernel.settings }
   const counters = view?.counters?.map(({ key, traffic }) => ({ key, traffic }))
   const hasTraffic: boolean = (view?.programs ?? view?.served) !== undefined
   const sources = limitSources([...(hasTraffic ? [droppedTraffic] : []), ...(view?.sources ?? [])])
-  const change = (parts: Partial<HostView>) => ({
+  const withViewParts = (parts: Partial<HostView>) => ({
     ...whole,
     view: { ...view, forwarded: undefined, hasAllTraffic: undefined, sources, ...parts },
   })
   const programs = view?.programs?.map(program =>
     program.pools.length === 0 ? program : withoutTree(program),
   )
-  const withoutTable = change({ kernel, counters: undefined, table: undefined, programs })
-  const brief = (max: number, longest: number) => ({
+  const withoutTable = withViewParts({ kernel, counters: undefined, table: undefined, programs })
+  const withFewerProblems = (max: number, maxListLength: number) => ({
     ...withoutTable,
     results: reports.map(report => ({
       ...report,
       problems: report.problems
         .slice(0, max)
-        .map(one => ({ ...one, about: one.about && cutLists(one.about, longest) })),
+        .map(one => ({ ...one, about: one.about && cutLists(one.about, maxListLength) })),
       metrics: [],
     })),
   })
   // Not imported: few answers need it, and it would slow down each start.
   const { deflateSync } = process.getBuiltinModule('node:zlib')
-  const restless = change({
+  const withSuspiciousTraffic = withViewParts({
     forwarded: view?.forwarded && selectSuspiciousTraffic(view.forwarded),
     sources: view?.sources,
   })
   const shorter = [
-    change({}),
-    ...(counters ? [change({ counters }), change({ counters: undefined })] : []),
-    change({ kernel, counters: undefined }),
+    withViewParts({}),
+    ...(counters ? [withViewParts({ counters }), withViewParts({ counters: undefined })] : []),
+    withViewParts({ kernel, counters: undefined }),
     withoutTable,
-    brief(20, 20_000),
-    brief(20, 200),
-    brief(1, 20),
+    withFewerProblems(20, 20_000),
+    withFewerProblems(20, 200),
+    withFewerProblems(1, 20),
   ]
   const attempts: [answer: object, edit: TrafficEdit][] = [
     [whole, all => all],
-    ...trafficEdits.map((edit): [object, TrafficEdit] => [restless, edit]),
+    ...trafficEdits.map((edit): [object, TrafficEdit] => [withSuspiciousTraffic, edit]),
     ...shorter.map((each): [object, TrafficEdit] => [each, dropTraffic]),
   ]
   const packed = attempts
@@ -99,10 +100,10 @@ export function writeAnswer(
     .map(([each, edit]) => Buffer.from(stringify(each, edit)))
     .filter(({ length }) => length <= clusterLimits.unpackedAnswer)
     .map(each => deflateSync(each).toString('base64'))
-    .find(({ length }) => length < limit)
+    .find(({ length }) => length < maxBytes)
   const tooLong = {
     format: answerFormat,
-    problem: { text: `its results are longer than the limit of ${limit} bytes` },
+    problem: { text: `its results are longer than the limit of ${maxBytes} bytes` },
     began,
     ended,
     results: [],
@@ -114,6 +115,7 @@ export function writeAnswer(
 type TrafficEdit = (all: readonly Traffic[], owner: object) => readonly Traffic[] | undefined
 
 const dropTraffic: TrafficEdit = () => undefined
+/** The steps that shorten the traffic: merge the buckets, then also drop the traffic of each server, which has an `address`. */
 const trafficEdits: readonly TrafficEdit[] = [
   all => all.map(mergeTimeBuckets),
   (all, owner) => ('address' in owner ? undefined : all.map(mergeTimeBuckets)),
@@ -121,15 +123,18 @@ const trafficEdits: readonly TrafficEdit[] = [
 
 /** Selects the virtual servers whose traffic may show a fault. */
 function selectSuspiciousTraffic(all: readonly ServerTraffic[]): ServerTraffic[] {
-  const isRestless = ({ traffic }: ServerTraffic): boolean =>
+  const isSuspicious = ({ traffic }: ServerTraffic): boolean =>
     traffic.some(
       ({ source, buckets, past }) => source === 'lifetimes' || mayAlarm(past) || buckets.length > 1,
     )
-  const services = new Set(all.filter(isRestless).map(({ service }) => service))
+  const services = new Set(all.filter(isSuspicious).map(({ service }) => service))
   return all.filter(({ service }) => services.has(service))
 }
 
-/** Merges the time buckets into four, which still show a repair, the last minute, and how long a fault has lasted. */
+/**
+ * Merges the time buckets into four, split at the ages of 3, 55 and 150 seconds.
+ * They still show a repair, the last minute, and how long a fault has lasted.
+ */
 function mergeTimeBuckets(traffic: Traffic): Traffic {
   const groups = Map.groupBy(traffic.buckets, ({ age }) => [3, 55, 150].findIndex(end => age < end))
   const past = traffic.past?.some(hasImpact) ? shortenPast(traffic.past, 6) : undefined
@@ -151,7 +156,7 @@ export type MoreAnswers = {
   readonly settings?: string
 }
 
-/** Adds the further responses that fit. */
+/** Adds each further response as a key of the JSON in `answer`, unless it would exceed the size limit of the transport. */
 export function addAnswers(answer: string, more: MoreAnswers, isNrpe: boolean): string {
   return Object.entries(more).reduce((sent, [key, line]) => {
     const longer = `${sent.trimEnd().slice(0, -1)},"${key}":${line.trimEnd()}}\n`
@@ -160,7 +165,7 @@ export function addAnswers(answer: string, more: MoreAnswers, isNrpe: boolean): 
 }
 
 function findMaxAnswerBytes(isNrpe: boolean): number {
-  return isNrpe ? limit : outputLimits.other / 2
+  return isNrpe ? maxBytes : outputLimits.other / 2
 }
 
 /** Adds the settings in the space that is left. The largest sections are replaced by a note about the limit until the rest fits. */

@@ -1,3 +1,5 @@
+/** The schema of a description: what a director tells the monitoring host about its keepalived.conf, addresses and ports. */
+
 import { list, type TypeOf } from '@lvs/host/data'
 import { address, configurationSchema, path, port, word } from '@lvs/host/keepalived-conf'
 import * as z from 'zod'
@@ -34,13 +36,16 @@ export const sentSchema = z.object({
     .optional(),
   /** Whether keepalived has loaded these files. `unknown`: they are newer than the process, and no log shows a reload. */
   loaded: z.enum(['yes', 'no', 'unknown', 'stopped']).catch('unknown'),
-  /** With `no`: seconds since keepalived loaded their earlier content. */
+  /** With `loaded: 'no'`: seconds since keepalived loaded the earlier content of the files. */
   loadedAgo: z.number().optional(),
-  /** With `no`: how to reload it, unless it is keepalived.service. */
+  /** With `loaded: 'no'`: how to reload keepalived, unless it is keepalived.service. */
   manager: managerSchema,
-  /** With `no`: keepalived has refused them. `setting`: it cannot change one at a reload. `test`: reload_check_config. */
+  /** Set if keepalived has refused the files. `setting`: a reload cannot change one. `test`: reload_check_config has failed. */
   refusedFor: lenient(z.enum(['setting', 'test'])),
-  /** The director describes only its IPVS table. `no trace`: it has no process, enabled unit or configuration of keepalived. */
+  /**
+   * Set if the director has no keepalived, and describes only its IPVS table.
+   * `as declared`: the user says so. `no trace`: it has no process, enabled unit or configuration of keepalived.
+   */
   withoutKeepalived: z.enum(['as declared', 'no trace']).optional().catch('as declared'),
   hostName: word,
   /** The addresses of the director, without its VIPs, and without those of the loopback and of a single link. */
@@ -50,8 +55,8 @@ export const sentSchema = z.object({
   /** The ports on all addresses that HAProxy or nginx leads to backends. */
   proxied: list(port, maxListed.listening).optional(),
   /**
-   * The ports at which its proxy has no website for a request without a name, each with the name or the path of one that it has.
-   * Without both, the port has no website at all, as one for statistics.
+   * The ports at which its proxy has no website for a request without a host name.
+   * `name` or `path` leads to a website that it does have. Without both, the port has none at all, as one for statistics.
    */
   withoutDefault: lenient(
     list(
@@ -70,7 +75,7 @@ export const sentSchema = z.object({
 })
 
 export const descriptionSchema = sentSchema.extend({
-  /** The monitoring host adds this to an earlier description: that of the files which keepalived has not loaded. */
+  /** Set by the monitoring host while keepalived still uses this description: that of the edited files on disk. */
   edited: sentSchema.optional(),
 })
 

@@ -12,7 +12,7 @@ export function packOutline(entries: Outline): readonly [whole: string, short: s
 }
 
 /** The maximum nesting of an outline, as in virtual_server, real_server, HTTP_GET, url, path. */
-const deepest = 6
+const maxDepth = 6
 
 function makeSchema(depth: number): z.ZodType<Outline> {
   const block = depth === 0 ? z.never() : makeSchema(depth - 1)
@@ -21,7 +21,7 @@ function makeSchema(depth: number): z.ZodType<Outline> {
 
 /** Unpacks an outline, which only the prediction of a reload needs. Returns undefined if it is damaged. */
 export function unpackOutline(packed: string): DescribedOutline | undefined {
-  const schema = z.object({ entries: makeSchema(deepest), lacksServers: optionalBoolean })
+  const schema = z.object({ entries: makeSchema(maxDepth), lacksServers: optionalBoolean })
   try {
     return schema.parse(JSON.parse(unpack(packed)))
   } catch {

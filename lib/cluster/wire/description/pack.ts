@@ -41,13 +41,14 @@ function countCharacter(character: string, text: string): number {
 /** How the line number of a mark is encoded: relative to the mark before it, or to that of the last tracker of the same kind. */
 type Counting = 'in order' | 'by kind'
 
+/** True for the keys whose value is a mark: a position in keepalived.conf. */
 const isMark = (key: string): boolean => key === 'mark' || key === 'nopreempt' || key === 'delayMark'
 /** The keys whose value a health check or a real server often shares with its enclosing block. */
 const repeated: ReadonlySet<string> = new Set(['address', 'port', 'subject', 'virtualHost'])
 
 /**
- * Compresses configuration blocks. NRPE carries 64 KiB, so they are encoded to look alike to the compression: a mark is
- * `[file, line, column]`, and `null` repeats the last value of its key.
+ * Compresses configuration blocks, without the keys in `skipped`. Two encodings make the blocks compress better:
+ * a mark becomes `[index of the file, distance to an earlier line, column]`, and `null` repeats the last value of its key.
  */
 export function packBlocks(blocks: object, counting: Counting, skipped?: ReadonlySet<string>): string {
   const files = new Map<string, number>()
@@ -89,7 +90,7 @@ export function unpackBlocks(packed: string, counting: Counting): unknown {
         lines.set(kind, line)
         block[key] = { file: files[file], line, column, length: 0 }
       } else if (typeof value === 'object') restore(value as typeof block)
-      // Objects must not repeat: a few bytes could then stand for millions.
+      // `null` only repeats plain values. If it repeated objects, a few bytes could unpack to millions of them.
       else last.set(key, value)
     }
     return block

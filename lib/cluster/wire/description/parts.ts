@@ -1,4 +1,7 @@
-/** A configuration is sent in three packed parts, so that a large one can go without the two that only predictions need. */
+/**
+ * Packs the model of keepalived.conf in three parts, so that a large description can omit the two that only predictions need:
+ * `candidates` has the settings of the VRRP election, and `balancing` how each virtual and real server reacts to a failure.
+ */
 
 import { list, type TypeOf } from '@lvs/host/data'
 import {
@@ -20,7 +23,7 @@ export const packedParts = z.object({
 })
 type Parts = TypeOf<typeof packedParts>
 
-/** A candidate as it is sent. The receiver computes its other keys. */
+/** The election settings of an instance as they are sent. addCandidates() computes the omitted keys. */
 const sentCandidate = candidate.omit({ priority: true, nopreempt: true, trackers: true })
 const candidatesSchema = elections.global.extend({
   instances: list(elections.instance.extend({ candidate: sentCandidate.optional() }), 5_000),
@@ -35,12 +38,12 @@ const setting = z.object({
 })
 type BlockSetting = TypeOf<typeof setting>
 /**
- * The distinct settings of the blocks, and for each block the number of its settings, in the order of the model.
- * Most blocks have the same settings, so each is sent once.
+ * The distinct settings, and for each block the index of its settings. Most blocks have the same, so each is sent once.
+ * The order of the blocks is: a virtual server with its sorry server, then each real server followed by its health checks.
  */
 const balancingSchema = z.tuple([list(setting, 200_000), list(z.int().min(0), 400_000)])
 
-const ofAdditions: ReadonlySet<string> = new Set(
+const keysOfOptionalParts: ReadonlySet<string> = new Set(
   [elections.global, elections.instance, setting].flatMap(({ shape }) => Object.keys(shape)),
 )
 
@@ -55,7 +58,7 @@ export function packParts(model: DescribedModel): Parts {
   const keys = Object.keys(setting.shape)
   const numbers = settings.map(setting => known.getOrInsert(JSON.stringify(setting, keys), known.size))
   return {
-    model: packBlocks(model, 'in order', ofAdditions),
+    model: packBlocks(model, 'in order', keysOfOptionalParts),
     candidates: packBlocks(keepDeclared(candidatesSchema, { ...global, instances }), 'by kind'),
     balancing: pack(`[[${[...known.keys()]}],[${numbers}]]`),
   }
@@ -89,7 +92,7 @@ function addBalancing(model: DescribedModel, packed: string): DescribedModel {
     if (found === undefined) throw new RangeError('a block has no settings')
     return found
   }
-  // Nobody else has this model yet, and copies of thousands of blocks are slow.
+  // The model is changed in place: no other code has it yet, and copying thousands of blocks is slow.
   for (const block of model.virtualServers) {
     const own = takeNext()
     Object.assign(block, keepDeclared(virtualServer, own))

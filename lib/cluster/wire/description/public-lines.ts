@@ -42,6 +42,7 @@ const withNames: ReadonlySet<string> = new Set(
 /** The blocks that both the VRRP process and the checker process read. */
 const shared = /^(?:(?:vrrp_)?track_file|bfd_instance)$/
 
+/** Lists the lines of all three processes of keepalived. A block that two of them read is listed once. */
 export function listPublicLines({ parent, vrrp, checker }: ParsedSyntax['trees']): PublicLine[] {
   const statements = checker.statements.filter(({ keyword }) => !shared.test(keyword))
   return [...parent.statements, ...vrrp.statements, ...statements].flatMap(statement =>
@@ -52,7 +53,7 @@ export function listPublicLines({ parent, vrrp, checker }: ParsedSyntax['trees']
 function readStatement({ keyword, words, raw, block }: Statement, isInSecret: boolean): PublicLine[] {
   if (block?.kind === 'skipped') return []
   const isSecret = isInSecret || secret.test(keyword)
-  // The model has the checksum of the same characters, so another one reveals nothing more.
+  // The model has a checksum of the same characters of auth_pass, so a checksum of `whole` reveals nothing more.
   const whole =
     keyword === 'auth_pass' ? (words[1]?.text ?? '').slice(0, passwordLength) : textOf(words.slice(1))
   const lines = block?.statements.flatMap((statement): PublicLine[] => {

@@ -37,6 +37,7 @@ export function readDescription(
   }
 }
 
+/** Returns a failure if the line is the beginning of a description that NRPE has cut off. */
 function explainCut(line: string): Outcome<never> | undefined {
   if (!line.startsWith('{"format":') || line.endsWith('}') || line.length < nrpeBytes) return undefined
   return failure('missing', 'its description is too long for NRPE, whose limit is 64 KiB', [

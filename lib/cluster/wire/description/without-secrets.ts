@@ -43,7 +43,10 @@ function hideInInstance({
   }
 }
 
-/** Returns a checksum of what keepalived compares in a health check at a reload, except for what a description shows anyway. */
+/**
+ * Returns the `edition` of a health check: a checksum of the parts that keepalived compares at a reload, but that a description
+ * omits. `question` is the request of the check, and `source` its own source address.
+ */
 export function makeEdition(checker: KnownChecker): string {
   const { question, source } = checker
   if (question?.kind !== 'http')
@@ -51,6 +54,7 @@ export function makeEdition(checker: KnownChecker): string {
       JSON.stringify([source, question?.kind === 'udp' ? {} : { ...question, account: undefined }]),
     )
   const { subject, virtualHost } = hideInChecker(checker)
+  // A path or a host that the description shows anyway counts as `true`.
   const pages = question.pages.map(({ path, host, status, digest, hasRegex }) => [
     path === subject || path,
     host === virtualHost || host,

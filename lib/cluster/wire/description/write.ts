@@ -14,11 +14,11 @@ export function writeDescription(described: Outcome<OwnDescription>): string {
 }
 
 /** Bytes for the format, the version and the names of further keys. */
-const frame = 200
+const reservedBytes = 200
 
 /**
- * Packs a description.
- * Only predictions need the additions, so they are dropped, the least useful first, if NRPE would cut the response.
+ * Packs a description. Only predictions need the `additions`, so each is only added if the response still fits into NRPE.
+ * The most useful comes first. The whole outline replaces the short one if it fits.
  */
 function packDescription({ lines, ...own }: OwnDescription): object {
   const { model: configuration, interfaces, mistakes, ...rest } = keepDeclared(sentSchema, own)
@@ -33,11 +33,12 @@ function packDescription({ lines, ...own }: OwnDescription): object {
     ...outlines.map(outline => ({ outline })).toReversed(),
   ]
   const measure = (content: object) => Buffer.byteLength(JSON.stringify(content))
+  // If even the needed part exceeds NRPE, only ssh can carry the response, so nothing is dropped.
   const needsSsh = measure(needed) > 2 ** 16
   let sent: object = needed
   for (const addition of additions) {
     const more = { ...sent, ...addition }
-    if (needsSsh || measure(more) + frame < nrpeBytes) sent = more
+    if (needsSsh || measure(more) + reservedBytes < nrpeBytes) sent = more
   }
   return sent
 }

@@ -26,7 +26,7 @@ type KeyOf = (setting: Setting, side: Side) => string | undefined
 
 /**
  * Returns the differences of two lists of settings. A block that one side lacks is one difference.
- * Pass `hosts` only to compare two hosts.
+ * Pass `hosts` only to compare two hosts. Settings with `isOwn`, such as a priority, are then skipped.
  */
 export function compareSettings(
   before: readonly Setting[],
@@ -34,16 +34,17 @@ export function compareSettings(
   hosts?: Identities,
   within: readonly string[] = [],
 ): SettingDifference[] {
-  const counts = ({ isOwn }: Setting): boolean => hosts === undefined || !isOwn
-  const left = { before: new Set(before.filter(counts)), after: new Set(after.filter(counts)) }
+  const isCompared = ({ isOwn }: Setting): boolean => hosts === undefined || !isOwn
+  const unpaired = { before: new Set(before.filter(isCompared)), after: new Set(after.filter(isCompared)) }
   const neutral = (text: string, side: Side): string => (hosts ? hideIdentity(text, side, hosts) : text)
-  const equal: Pair[] = takePairs(left, formatSetting)
-  const redacted: Pair[] = takeRedacted(left)
+  const equal: Pair[] = takePairs(unpaired, formatSetting)
+  const redacted: Pair[] = takeRedacted(unpaired)
+  // Pair the rest by ever weaker keys. The name alone does not pair an item of a list (`isItem`).
   const similar: Pair[] = [
-    ...takePairs(left, formatSettingName),
-    ...takePairs(left, (each, side) => neutral(formatSettingName(each), side)),
-    ...takePairs(left, ({ name, label }) => label && `${name}\n${label}`),
-    ...takePairs(left, ({ name, isItem }) => (isItem ? undefined : name), 'only one'),
+    ...takePairs(unpaired, formatSettingName),
+    ...takePairs(unpaired, (each, side) => neutral(formatSettingName(each), side)),
+    ...takePairs(unpaired, ({ name, label }) => label && `${name}\n${label}`),
+    ...takePairs(unpaired, ({ name, isItem }) => (isItem ? undefined : name), 'only one'),
   ]
   const describe = ({ name, file, line }: Setting, old?: string, present?: string): SettingDifference => ({
     within,
@@ -63,7 +64,8 @@ export function compareSettings(
       ? inner
       : [describe(present, old.shown ?? old.value, present.shown ?? present.value), ...inner]
   }
-  const listSingle = (side: Side): Setting[] => [...left[side]].filter(({ isOptional }) => !isOptional)
+  // The absence of an `isOptional` setting proves nothing: a kernel or a user may not see it.
+  const listSingle = (side: Side): Setting[] => [...unpaired[side]].filter(({ isOptional }) => !isOptional)
   return [
     ...similar.flatMap(comparePair),
     ...listSingle('before').map(each => describe(each, summarize(each), undefined)),
@@ -74,29 +76,31 @@ export function compareSettings(
   ]
 }
 
-/** Pairs the settings with the same key, and removes them from both sets. */
-function takePairs(left: Record<Side, Set<Setting>>, keyOf: KeyOf, demand?: 'only one'): Pair[] {
-  if (left.before.size === 0 || left.after.size === 0) return []
-  const partners = Map.groupBy(left.before, each => keyOf(each, 'before'))
-  const pairs: Pair[] = [...Map.groupBy(left.after, each => keyOf(each, 'after'))].flatMap(([key, own]) => {
-    const others: Setting[] = key === undefined ? [] : (partners.get(key) ?? [])
-    if (demand && own.length + others.length > 2) return []
-    return own.flatMap((after, at) => (others[at] ? { before: others[at], after } : []))
-  })
+/** Pairs the settings with the same key, and removes them from both sets. `only one`: skips a key that several on a side have. */
+function takePairs(unpaired: Record<Side, Set<Setting>>, keyOf: KeyOf, demand?: 'only one'): Pair[] {
+  if (unpaired.before.size === 0 || unpaired.after.size === 0) return []
+  const partners = Map.groupBy(unpaired.before, each => keyOf(each, 'before'))
+  const pairs: Pair[] = [...Map.groupBy(unpaired.after, each => keyOf(each, 'after'))].flatMap(
+    ([key, own]) => {
+      const others: Setting[] = key === undefined ? [] : (partners.get(key) ?? [])
+      if (demand && own.length + others.length > 2) return []
+      return own.flatMap((after, at) => (others[at] ? { before: others[at], after } : []))
+    },
+  )
   for (const { before, after } of pairs) {
-    left.before.delete(before)
-    left.after.delete(after)
+    unpaired.before.delete(before)
+    unpaired.after.delete(after)
   }
   return pairs
 }
 
 /**
- * Pairs the lines that have the same text, but show other parts of it.
- * Stored settings may show more of a line than is safe, and a difference would repeat that part.
+ * Pairs two versions of the same line that differ only in how much of it they hide. A redacted value ends in `§CHECKSUM`.
+ * Stored settings may show more of a line than is safe, and a difference would print that part.
  */
-function takeRedacted(left: Record<Side, Set<Setting>>): Pair[] {
+function takeRedacted(unpaired: Record<Side, Set<Setting>>): Pair[] {
   return (['before', 'after'] as const).flatMap(redacted =>
-    takePairs(left, ({ name, value, block, file, line }, side) => {
+    takePairs(unpaired, ({ name, value, block, file, line }, side) => {
       const [, sum = side === redacted ? undefined : checksumOfSecret(value)] = value.split('§')
       return sum && line && !block ? `${file}:${line} ${name} ${sum}` : undefined
     }),
@@ -124,6 +128,7 @@ function nameBlock({ name, value, label }: Setting): string {
   return label ?? `${name} ${value}`.trim()
 }
 
+/** Replaces the names and addresses of the two hosts in a text by `(own)` and `(other)`, as seen from `side`. */
 function hideIdentity(text: string, side: Side, hosts: Identities): string {
   const own: ReadonlySet<string> = hosts[side]
   const other: ReadonlySet<string> = hosts[side === 'before' ? 'after' : 'before']
@@ -139,7 +144,7 @@ interface Move {
   readonly to: number
 }
 
-/** Returns, for each name, the setting that has moved furthest. */
+/** Returns, for each name, the setting that has moved furthest. Only settings whose order matters (`isOrdered`) count. */
 function findMoves(pairs: readonly Pair[], before: readonly Setting[], after: readonly Setting[]): Move[] {
   const partners = new Map(pairs.flatMap(pair => (pair.after.isOrdered ? [[pair.before, pair.after]] : [])))
   const paired = new Set(partners.values())

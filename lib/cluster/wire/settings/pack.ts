@@ -1,6 +1,6 @@
 /**
- * Packs settings and changes as compressed rows of text. Each text is a valid row, so they need no schema.
- * A later version may add columns.
+ * Packs settings and their changes as compressed rows of tab-separated cells.
+ * Any text can be read as a row, so they need no schema. A later version may add columns.
  */
 
 import { omission, type Setting, type SettingKind, settingKinds, withChecksum } from '@lvs/host/data'
@@ -24,13 +24,14 @@ export interface SettingChange extends SectionDifference {
 
 type Row = readonly (string | number | undefined)[]
 
+/** The flags of a setting, in the order of their bits in a row. */
 const flags = ['isOwn', 'isItem', 'isOrdered', 'isOptional'] as const
-const deepest: number = 12
+const maxDepth: number = 12
 const maxCellLength: number = 500
 
 /**
- * Packs a tree of settings. Returns undefined above the size limit.
- * Line numbers are stored as distances, which repeat and so compress better.
+ * Packs a tree of settings, one row for each. Returns undefined above the size limit.
+ * To compress better, a row has the distance to the previous line number, and an empty file if that is the same.
  */
 export function packSettings(settings: readonly Setting[]): string | undefined {
   const rows: Row[] = []
@@ -49,6 +50,7 @@ export function packSettings(settings: readonly Setting[]): string | undefined {
   return packRows(rows)
 }
 
+/** Packs changes, one row for each. A value begins with `=`, so that an empty one differs from an absent one. */
 export function packChanges(changes: readonly SettingChange[]): string | undefined {
   const mark = (value: string | undefined): string => (value === undefined ? '' : `=${value}`)
   return packRows(
@@ -110,7 +112,7 @@ export class Unpacker {
 }
 
 function decompress(packed: string): string | undefined {
-  // Not imported: a snapshot of a healthy cluster unpacks nothing.
+  // zlib is loaded on demand, because a snapshot of a healthy cluster unpacks nothing.
   const { brotliDecompressSync } = process.getBuiltinModule('node:zlib')
   try {
     return brotliDecompressSync(Buffer.from(packed, 'base64'), {
@@ -123,7 +125,7 @@ function decompress(packed: string): string | undefined {
 
 function toSettings(rows: readonly string[][]): Setting[] {
   const top: Setting[] = []
-  const open: { block?: Setting[] }[] = [{ block: top }]
+  const enclosing: { block?: Setting[] }[] = [{ block: top }]
   let file: string | undefined
   let line: number = 0
   for (const [depth, name = '', value = '', label, bits, distance, ownFile, shown] of rows) {
@@ -134,11 +136,11 @@ function toSettings(rows: readonly string[][]): Setting[] {
       ...{ name, value, shown, label: label || undefined, isOwn, isItem, isOrdered, isOptional },
       ...(distance && { file, line }),
     }
-    open.length = Math.min(open.length, deepest, 1 + (Number(depth) >>> 0))
-    const parent = open.at(-1) ?? {}
+    enclosing.length = Math.min(enclosing.length, maxDepth, 1 + (Number(depth) >>> 0))
+    const parent = enclosing.at(-1) ?? {}
     parent.block ??= []
     parent.block.push(setting)
-    open.push(setting)
+    enclosing.push(setting)
   }
   return top
 }
@@ -162,7 +164,7 @@ function toChange([
     loaded: readTime(loaded) || undefined,
     kind: settingKinds.find(each => each === kind) ?? 'program',
     section,
-    within: within ? within.split('\v', deepest) : [],
+    within: within ? within.split('\v', maxDepth) : [],
     name,
     before: before ? before.slice(1) : undefined,
     after: after ? after.slice(1) : undefined,

@@ -1,6 +1,6 @@
 /** Writes and reads the special forms in the value of a setting: checksums and times. */
 
-/** Removes the checksums from the value of a setting. */
+/** Removes the checksums from the value of a setting. Each is a `§` and a number, and stands for hidden words. */
 export function withoutChecksum(value: string): string {
   return value.replace(/\xa7\d+/g, '')
 }
