@@ -58,18 +58,19 @@ export interface AskedCluster {
 interface Reply extends AgentResults {
   readonly more: MoreAnswers
   readonly failure?: Failure
-  /** The check behind `more.services`, unless NRPE has chosen it. */
+  /** The check that was requested for `more.services`. NRPE takes no arguments, and runs that of its own file instead. */
   readonly localCall?: readonly string[]
 }
 
 /**
- * Queries a director or a real server for everything with one request.
+ * Queries a director or a real server. One request usually brings its results, its description and its local services.
  * An agent whose response would be too long only sends its results. The rest then takes further requests.
  * @param turn a repeated query has another number, so that it does not reuse the first response
  */
 export async function askHost(agent: Agent, turn: number, context: AgentContext): Promise<AgentResults> {
   const { name, address, calls, localCall } = agent
   const isSsh = context.site.transport === 'ssh'
+  // The survey waits for the description of a director. `isAskedApart`: its last response had no room for all parts.
   const director = context.survey?.find(agent)
   const replied: Promise<Reply> = context.once([name, address, isSsh && calls, turn], async () => {
     const reply = await askAgent(agent, context)
@@ -94,11 +95,13 @@ export async function askHost(agent: Agent, turn: number, context: AgentContext)
   return { reports: [...reports, ...own], view: view && { ...view, ...services }, collectionError }
 }
 
+/** Sends one request to an agent. If that fails, the reply has a collection error instead of results. */
 export async function askAgent(agent: Agent, context: AgentContext): Promise<Reply> {
   const { name: host, description, localCall } = agent
   const { deadline, options } = context
   const asked = deadline.today()
   const since = agent.kind === 'director' ? findSince(options, context) : undefined
+  // `description` is the call that names the keepalived to describe. An empty one stands for the default.
   const added = [description?.length === 0 ? ['check_lvs_director'] : description, localCall]
   const request: AgentRequest = {
     command: since === undefined ? agentCommands.status : agentCommands.history,
@@ -116,7 +119,7 @@ export async function askAgent(agent: Agent, context: AgentContext): Promise<Rep
     (await Promise.race([running, giveUpIfSilent(running, agent, context)])) ??
     failure('timeout', 'no answer in time')
   const time = deadline.today()
-  // If NRPE lacks the command for the log, the HTML page still needs the other results.
+  // If NRPE lacks the command for the log, ask again without the log: the HTML page still needs the other results.
   if (!run.ok && run.kind === 'malformed' && since !== undefined && options.since === undefined)
     if (secondsLeft(deadline) > connectSeconds) return askAgent(agent, { ...context, isForPage: false })
   if (!run.ok) return noteSilence(host, run, context)
@@ -125,7 +128,7 @@ export async function askAgent(agent: Agent, context: AgentContext): Promise<Rep
     const { text = 'its answer contains no check', actions } = problem ?? {}
     return noteSilence(host, failure('missing', text, actions), context)
   }
-  // As in NTP: the agent has worked somewhere within our own wait.
+  // Estimate the offset of the agent's clock as NTP does: the agent has run somewhere between `asked` and `time`.
   const ahead = (began + ended - asked - time) / 2
   const error = Math.max(0, time - asked - (ended - began)) / 2
   return {
@@ -173,7 +176,7 @@ const pingMs = 1_200
 /** Seconds for a connection. The kernel repeats a lost SYN after one and after three. */
 const connectSeconds = 3.1
 /**
- * How long the agent of a host gets that does not answer ping: the host may only drop ping.
+ * Milliseconds to wait for the agent of a host that does not answer ping, since the host may only drop ping.
  * The agent of a director has more to do.
  */
 const silentMs = { director: 10_000, other: 6_000 }
@@ -195,14 +198,14 @@ async function giveUpIfSilent<Answer>(
   const port = probeNrpePort(agent, context)
   if (!(await agent.isSilent)) return running
   if ((await port) === 'silent') return undefined
-  // A broken network makes the checks of a host slow, and only they show the cause.
+  // The host is up. A broken network may slow down its checks, and only they show the cause.
   if ((await port) === 'answers') return running
   return waitAtMost(Math.max(0, until + queued - deadline.elapsed()), running)
 }
 
 /**
- * Tests with a second connection whether the NRPE port responds. ssh has a timeout for connecting, but check_nrpe only one
- * for the whole response.
+ * Tests with a second connection whether the NRPE port responds. A refusal counts as `answers`, and undefined is unknown.
+ * ssh needs no such test: it has a timeout for connecting, but check_nrpe only has one for the whole response.
  */
 export async function probeNrpePort(
   { name, address }: Remote,

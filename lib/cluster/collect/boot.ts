@@ -18,6 +18,7 @@ export async function askAboutBoot(
   // Without a site file, the sockets of the directors show their services.
   const plan: ClusterPlan = options.site === undefined ? addBoundServices(planned, directors, site) : planned
   const local = plan.hosts.find(({ name }) => name === host.name)?.local
+  // A service with `command` is one that the agent runs. A large cluster plans those of a real server on demand.
   const own = (plan.planLater?.(host.name) ?? plan.services).flatMap(service =>
     service.host === host.name && service.command ? (service.call ?? []) : [],
   )

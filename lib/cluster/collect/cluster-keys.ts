@@ -18,8 +18,8 @@ export type ClusterKey = Pick<DirectorsOptions, 'site' | 'ssh-option'>
  * Returns what identifies a cluster: its site file, or else its ssh options.
  * Two clusters may use the same addresses, for example behind different jump hosts.
  */
-export function identifyCluster({ site, 'ssh-option': path }: ClusterKey): string | readonly string[] {
-  return site === undefined ? path : resolve(site)
+export function identifyCluster({ site, 'ssh-option': sshOptions }: ClusterKey): string | readonly string[] {
+  return site === undefined ? sshOptions : resolve(site)
 }
 
 /**
@@ -33,8 +33,8 @@ export function nameInCache(naming: ClusterKey, subject: string, ...more: readon
 }
 
 /**
- * Returns the key of a file whose declared name begins with a subject.
- * The checksum includes that subject, as in the released versions.
+ * Returns the key that replaces the `*` in a declared file name such as `settings-*`: the host and a checksum.
+ * The checksum also covers the prefix of the name. That must stay so, or the existing files would not be found.
  * @param host empty for a file of the whole cluster
  */
 export function makeKey(

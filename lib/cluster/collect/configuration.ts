@@ -35,17 +35,20 @@ import type { Report } from '#wire/report.ts'
 import { summarize } from '#wire/summarize.ts'
 import type { AgentContext, AskedCluster } from './agents.ts'
 
-/** Compares the descriptions of the directors with each other, with their copies, and with the site file. */
+/**
+ * Compares the descriptions of the directors with each other, with their copies, and with the site file.
+ * Only a director that has confirmed its configuration in this run (`isCurrent`) is compared.
+ */
 export async function checkConfiguration(
   { directors, plan, asking: context }: AskedCluster,
   silentPeers: readonly DirectorSource[],
 ): Promise<{ readonly reports: Report[]; readonly collectionErrors: CollectionError[] }> {
   const { site, options, deadline } = context
   const current = directors.filter(({ isCurrent }) => isCurrent)
-  const absent = directors.flatMap(({ isCurrent, model }) => (isCurrent ? [] : model))
-  // The site file accepts a difference in the same way as for a service that compares two copies.
+  const unconfirmed = directors.flatMap(({ isCurrent, model }) => (isCurrent ? [] : model))
+  // The states that the site file gives to the rules of check_keepalived_config apply to this comparison too.
   const states = listStates(site, 'check_keepalived_config')
-  const reports: Report[] = compareDirectors(current, absent).map(({ finding, ...pair }) => ({
+  const reports: Report[] = compareDirectors(current, unconfirmed).map(({ finding, ...pair }) => ({
     ...pair,
     check: 'check_keepalived_config',
     target: pair.peer,
@@ -139,11 +142,12 @@ function findUnmonitored(directors: readonly ConfiguredDirector[], site: Site): 
     return port !== undefined && all.every(each => each.port !== port)
   })
   if (mayBeRedirected) return undefined
-  // A proxy that listens on all addresses need not be meant for each VIP.
+  // A proxy that listens on all addresses need not be meant for each VIP, so it is enough that any VIP has its port monitored.
   const isBound = (key: string): boolean =>
     all.some(({ address, port }) => `${address}:${port}` === key.replace(/[[\]]/g, ''))
   const isNamed = (key: string): boolean =>
     named.has(key) || (!isBound(key) && ports.has(parseEndpoint(key)?.port))
+  // A port at which the proxy has no website at all serves no clients.
   const forStatistics = new Set(
     current
       .flatMap(({ description }) => description?.withoutDefault ?? [])
@@ -184,13 +188,13 @@ const maxDifferences = 300
 
 /**
  * Compares each director with each other one. The one that differs from most others comes first.
- * @param absent the models of further directors, which are not known to be current
+ * @param unconfirmed the models of further directors, which are not known to be current
  */
 export function compareDirectors(
   directors: readonly ComparedDirector[],
-  absent: readonly DescribedModel[],
+  unconfirmed: readonly DescribedModel[],
 ): Comparison[] {
-  // Most directors do not differ.
+  // The index is built on demand, because most directors do not differ.
   let blocks: ReadonlyMap<object, Block> | undefined
   const findBlock: FindBlock = mark => {
     blocks ??= indexBlocks(directors)
@@ -201,7 +205,7 @@ export function compareDirectors(
       ...directors.flatMap(comparedDirector =>
         comparedDirector === director || comparedDirector === peer ? [] : comparedDirector.model,
       ),
-      ...absent,
+      ...unconfirmed,
     ]
     const addresses = {
       own: director.description?.addresses ?? director.addresses,
@@ -215,14 +219,14 @@ export function compareDirectors(
   const pairs = directors.flatMap((director, at) =>
     directors.slice(at + 1).map(peer => ({ own: director, peer, differences: compare(director, peer) })),
   )
-  const countOdd = (director: ComparedDirector) =>
+  const countDifferingPeers = (director: ComparedDirector) =>
     pairs.filter(({ own, peer, differences }) => [own, peer].includes(director) && differences.length > 0)
       .length
   return pairs.map(pair => {
-    const isTurned = countOdd(pair.own) < countOdd(pair.peer)
-    const [own, peer] = isTurned ? [pair.peer, pair.own] : [pair.own, pair.peer]
+    const isSwapped = countDifferingPeers(pair.own) < countDifferingPeers(pair.peer)
+    const [own, peer] = isSwapped ? [pair.peer, pair.own] : [pair.own, pair.peer]
     const adviseReload = findReload(own, peer)
-    const findings = (isTurned ? compare(own, peer) : pair.differences)
+    const findings = (isSwapped ? compare(own, peer) : pair.differences)
       .toSorted(orderBy(({ rule }) => severity(stateOf(rule))))
       .slice(0, maxDifferences)
       .map(each => reportDifference(each, adviseReload(each) ?? nameFixes(each, own, peer), findBlock))
@@ -243,8 +247,8 @@ function isCovered(instance: DescribedInstance | undefined, others: readonly Des
 }
 
 /**
- * Returns a function that gives the hint for a difference that only needs a reload.
- * During a change, the files on disk may agree already.
+ * Returns a function that gives the hint for a difference that a reload would end.
+ * `next` is the model of the files on disk, if keepalived has not loaded them. These may agree already.
  */
 function findReload(
   director: ComparedDirector,
@@ -291,6 +295,7 @@ interface Block {
 
 type FindBlock = (mark: object | undefined) => Block | undefined
 
+/** Maps each mark of the models (the object with a `line` of keepalived.conf) to its block. */
 function indexBlocks(directors: readonly ComparedDirector[]): ReadonlyMap<object, Block> {
   const blocks = new Map<object, Block>()
   const add = (part: unknown, block: Block): void => {
@@ -326,6 +331,7 @@ function aboutInstances(instances: readonly DescribedInstance[]): ProblemSubject
   return { instances: namesOf(instances), vips: undefinedIfEmpty(vips) }
 }
 
+/** Names the services of a virtual server. Above `listLimit` it names none, which stands for any. */
 function aboutServices(server: DescribedVirtualServer): ProblemSubjects {
   const services = servicesOf(server)
     .take(listLimit + 1)

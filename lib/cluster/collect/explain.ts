@@ -13,7 +13,7 @@ import { sshService } from '#wire/ssh-call.ts'
 import { type Jump, locateFailure } from './jump-host.ts'
 import { isDropped, type SshLogin } from './ssh.ts'
 
-/** The details of an ssh call that the hints need. */
+/** The details of an ssh call that the hints need. `isSetUp`: it uses the keys of `lvs-checks ssh-setup`. */
 interface SshCall extends Omit<SshLogin, 'settings' | 'keeps'> {
   readonly address: string
   readonly family: DistributionFamily | undefined
@@ -84,7 +84,10 @@ export function explainNrpe(
   return /getaddrinfo|not known|resolve hostname/.test(output) ? unresolved : explainOutput(output)
 }
 
-/** Explains a failed ssh call. The exit code decides, because a shell profile may print anything. */
+/**
+ * Explains a failed ssh call. The exit code decides, because a shell profile may print anything.
+ * 255 is a failure of ssh itself. With 126 and 127, the remote shell cannot run or find the command.
+ */
 export function explainSsh({ exitCode, stdout, stderr }: CommandResult, attempt: SshCall): Failure {
   if (exitCode === 255) {
     const { jump, message } = locateFailure(stderr.replace(verboseLines, ''), attempt.jumps)
@@ -123,6 +126,7 @@ function explainOutput(output: string): Failure {
   return /unknown option/.test(output) ? explain(text, upgrade) : explain(text)
 }
 
+/** Explains a failed connection or login, from the messages of ssh. */
 function explainConnection(message: string, attempt: SshCall): Failure {
   const { family, unreadKey } = attempt
   if (/IDENTIFICATION HAS CHANGED/.test(message))

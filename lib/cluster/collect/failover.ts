@@ -13,19 +13,22 @@ import type { AgentResults } from './agents.ts'
 
 /** Runs the checks again whose results `isOld` selects, and returns all results. */
 export type RepeatChecks = (
-  heard: readonly AgentResults[],
+  results: readonly AgentResults[],
   isOld: (each: AgentResults) => boolean,
 ) => Promise<readonly AgentResults[]>
 
 /**
- * Returns a predicate for directors that hold the same VIP as another one, although their check_vip_conflict is OK.
+ * Returns a predicate for the results of directors that hold the same VIP as another one, although their check_vip_conflict is
+ * OK.
  * Their agents may have run one after the other, with a failover in between.
  */
-export function matchUnconfirmed(heard: readonly AgentResults[]): (result: AgentResults) => boolean {
-  const vipOwners = heard.flatMap(({ view, reports }) => {
-    const isContent = reports.every(({ check, state }) => check !== 'check_vip_conflict' || state === 'OK')
+export function matchUnconfirmed(results: readonly AgentResults[]): (result: AgentResults) => boolean {
+  const vipOwners = results.flatMap(({ view, reports }) => {
+    const seesNoConflict = reports.every(
+      ({ check, state }) => check !== 'check_vip_conflict' || state === 'OK',
+    )
     const vips = new Set(view?.instances?.flatMap(({ held }) => held))
-    return view === undefined || vips.size === 0 ? [] : [{ view, vips, isContent }]
+    return view === undefined || vips.size === 0 ? [] : [{ view, vips, isContent: seesNoConflict }]
   })
   const doubtful = vipOwners.filter(
     one => one.isContent && vipOwners.some(other => other !== one && !one.vips.isDisjointFrom(other.vips)),
@@ -34,17 +37,17 @@ export function matchUnconfirmed(heard: readonly AgentResults[]): (result: Agent
 }
 
 /**
- * Returns a predicate for results that failed on a VIP which had no director for a part of the run.
- * A failover also changes what each director must serve.
+ * Returns a predicate for the results to repeat: those that failed on a VIP which has just moved (`isJustTaken`).
+ * After a move, it also selects the directors with local services, because a failover changes what each must serve.
  */
-export function matchInterrupted(heard: readonly AgentResults[]): (result: AgentResults) => boolean {
-  const instances = heard.flatMap(({ view }) => view?.instances ?? [])
+export function matchInterrupted(results: readonly AgentResults[]): (result: AgentResults) => boolean {
+  const instances = results.flatMap(({ view }) => view?.instances ?? [])
   const vips = new Set(instances.flatMap(({ isJustTaken, held }) => (isJustTaken ? held : [])))
   const hasMoved =
     vips.size > 0 ||
-    mayBeStarting(heard) ||
-    heard.some(({ view }) => view !== undefined && hasInconsistentVips(view))
-  const held = listServices(heard).filter(({ isHeld }) => isHeld)
+    mayBeStarting(results) ||
+    results.some(({ view }) => view !== undefined && hasInconsistentVips(view))
+  const held = listServices(results).filter(({ isHeld }) => isHeld)
   // The service may have started on a new MASTER between the test request and the run of its agent.
   const isOutdated = ({ host, port, protocol, problems }: Report): boolean =>
     problems.some(({ rule }) => rule === 'refused' || rule === 'broken-off') &&
@@ -57,18 +60,21 @@ export function matchInterrupted(heard: readonly AgentResults[]): (result: Agent
     (hasMoved && view?.services !== undefined)
 }
 
-/** True if a service is closed on the VIP owner, in a cluster where a notify script starts it. The script may need a moment. */
-export function mayBeStarting(heard: readonly AgentResults[]): boolean {
-  const services = listServices(heard)
+/**
+ * True if a service is closed on the VIP owner, and a notify script may be about to start it.
+ * The socket state `not started`, on any director, shows that there is such a script.
+ */
+export function mayBeStarting(results: readonly AgentResults[]): boolean {
+  const services = listServices(results)
   const scripted = new Set(services.flatMap(({ key, socket }) => (socket === 'not started' ? key : [])))
   return services.some(({ key, isHeld, socket }) => isHeld && socket === 'closed' && scripted.has(key))
 }
 
-function listServices(heard: readonly AgentResults[]): ServiceReadiness[] {
-  return heard.flatMap(({ view }) => view?.services ?? [])
+function listServices(results: readonly AgentResults[]): ServiceReadiness[] {
+  return results.flatMap(({ view }) => view?.services ?? [])
 }
 
-/** True if the two calls of an agent disagree about its VIPs. */
+/** True if the checks of the instances and of the local services disagree about a VIP, so it has moved between them. */
 function hasInconsistentVips({ instances = [], services = [] }: HostView): boolean {
   return services.some(({ key, isHeld }) => {
     const vip: string = parseEndpoint(key.slice(key.indexOf(' ') + 1))?.host ?? ''
@@ -84,7 +90,7 @@ const forScript = { wait: 2, check: 6 }
  * A script moves such an address only after the change of role.
  */
 export async function awaitFloating(
-  heard: readonly AgentResults[],
+  results: readonly AgentResults[],
   repeat: RepeatChecks,
   { floating = [] }: Layout,
   deadline: Deadline,
@@ -94,10 +100,10 @@ export async function awaitFloating(
     return new Set(addressesOf(floating.filter(each => isUnsettled(each, views))))
   }
   const hasTime = (): boolean => secondsLeft(deadline) >= forScript.check
-  const unsettled = listUnsettled(heard)
-  if (unsettled.size === 0 || secondsLeft(deadline) < forScript.wait + forScript.check) return heard
+  const unsettled = listUnsettled(results)
+  if (unsettled.size === 0 || secondsLeft(deadline) < forScript.wait + forScript.check) return results
   await pause(forScript.wait * 1000, deadline)
-  const later = await repeat(heard, ({ view }) => hasTime() && view?.instances !== undefined)
+  const later = await repeat(results, ({ view }) => hasTime() && view?.instances !== undefined)
   const arrived = unsettled.difference(listUnsettled(later))
   const hasFailed = ({ host, state }: Report): boolean => state !== 'OK' && arrived.has(host)
   return hasTime() ? repeat(later, ({ reports }) => reports.some(hasFailed)) : later

@@ -50,6 +50,7 @@ export async function readFiles(
   }
 }
 
+/** Reads the copy of a director again as this version of keepalived would. Throws a `UserError` if it has no copy. */
 async function readFor(
   version: string | undefined,
   director: ConfiguredDirector,

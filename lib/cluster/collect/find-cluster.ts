@@ -7,8 +7,8 @@ interface FindClusterOptions {
   /** Uses only copies and last known descriptions. */
   readonly isOffline?: boolean
   /**
-   * Also uses descriptions that the monitoring system has saved.
-   * Off by default, because it must not be able to choose the rights of its agents.
+   * Also uses the descriptions that another user has saved, such as the monitoring system.
+   * Off by default: the rights of the agents are derived from them, and the monitoring system must not choose those.
    */
   readonly trustsMonitoring?: boolean
 }

@@ -11,8 +11,7 @@ import { clusterFiles } from '#wire/stored-files.ts'
 import { nameInCache } from './cluster-keys.ts'
 
 /**
- * Compares a snapshot with the generated monitoring objects of the service that reads it, and reports them if they are
- * outdated.
+ * Reports the generated monitoring objects as outdated if the cluster has changed. `--generated` says what they were made for.
  */
 export async function checkGenerated(
   { layout, reports, sources = [] }: Snapshot,
@@ -25,8 +24,9 @@ export async function checkGenerated(
   const changes = isKnown && generated ? compareGenerated(generated, layout) : undefined
   if (generated === undefined || changes === undefined) return []
   const { regenerate } = options
-  // The directors must agree first, or the new files would be outdated by that repair.
+  // A report with `peer` compares two directors. They must agree first, or their repair would outdate the new files again.
   const differ: boolean = reports.some(({ peer, state }) => peer !== undefined && state !== 'OK')
+  // With --regenerate, a part that the cluster has lost is left to its own services.
   if (regenerate !== undefined)
     return differ || (changes.added.length === 0 && changes.removed > 0)
       ? []

@@ -58,14 +58,15 @@ export function readAnswer(output: string): z.output<typeof answer> | undefined 
  */
 function formatCheckArguments(checker: KnownChecker): string[] | undefined {
   const { type, address = '', port, question, source } = checker
-  // In a description, only the checksum shows that the check has a source address of its own.
-  const isWhole = checker.edition === undefined || checker.edition === makeEdition(checker)
-  if (source !== undefined || !isWhole || !port) return undefined
+  // `edition` is a checksum of the parts that a description omits, such as a source address. It must show none that is unknown.
+  const isFullyKnown = checker.edition === undefined || checker.edition === makeEdition(checker)
+  if (source !== undefined || !isFullyKnown || !port) return undefined
   if (type === 'TCP_CHECK') return ['--tcp', '-H', address, '-p', `${port}`]
   const page = question?.kind === 'http' ? question.pages[0] : undefined
   if (page === undefined || page.digest !== undefined || page.hasRegex) return undefined
   const { subject, virtualHost } = hideInChecker({ ...checker, subject: page.path, virtualHost: page.host })
   if (subject !== page.path || virtualHost !== page.host) return undefined
+  // A whole class such as 200-299 becomes its first digit, because -e matches the beginning of the status line.
   const codes = page.status.flatMap(([first, last]) =>
     first % 100 === 0 && last === first + 99
       ? [first / 100]

@@ -47,7 +47,7 @@ export function listJumps({ ssh }: Site): Jump[] {
 
 /**
  * Returns the ssh options that add these credentials for a jump host.
- * An option replaces the defaults of ssh, which may have worked, so the defaults are listed first.
+ * Such an option replaces the defaults of ssh, which may have worked. So the defaults, from `ssh -G`, are listed first.
  */
 export async function addCredentials(
   { destination }: Jump,

@@ -21,6 +21,7 @@ export interface RunningChecks {
 
 /**
  * Returns the neighbour entries of the VIPs, or undefined if no VIP has failed: a healthy run starts no program for this.
+ * A wrong entry gets `holder`, the director that really has the VIP.
  * @param onStale receives the VIPs whose entries seem to be wrong, as early as possible
  */
 export async function watchNeighbours(
@@ -58,14 +59,14 @@ async function readVipNeighbours(
   const entries = Map.groupBy(table.value, ({ address }) => address)
   const owners = directors.map(({ name, addresses }) => {
     const sent = views.find(({ host }) => host === name)?.macs
-    // A director that is down sends none.
+    // A director that is down sends no MAC addresses. The entries of its own addresses show them.
     return {
       name,
       macs: sent ?? addresses.flatMap(address => entries.get(address) ?? []).map(({ mac }) => mac),
     }
   })
   const describe = ({ address: vip, mac, state }: Neighbour): VipNeighbour => {
-    // No announcement changes a permanent entry. The checks of the VIP report it.
+    // A permanent entry gets no director: gratuitous ARP cannot change it, and the checks of the VIP report it.
     const [owner, second] =
       mac === undefined || isPermanent(state) ? [] : owners.filter(({ macs }) => macs.includes(mac))
     return { vip, mac, director: second === undefined ? owner?.name : undefined }

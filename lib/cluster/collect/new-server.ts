@@ -20,7 +20,7 @@ export interface ServerAnswer extends Pick<Answer, 'reports'>, Pick<HostView, 't
 
 const check = 'check_lvs_realserver'
 /** Seconds that the prediction needs afterwards. */
-const reserved = 1
+const reservedSeconds = 1
 
 /**
  * Runs check_lvs_realserver on a new real server.
@@ -31,7 +31,7 @@ export async function askNewServer(
   calls: readonly CheckCall['options'][],
   given: AgentContext,
 ): Promise<Outcome<ServerAnswer>> {
-  const seconds: number = secondsLeft(given.deadline) - reserved
+  const seconds: number = secondsLeft(given.deadline) - reservedSeconds
   if (seconds < 2) return failure('timeout', 'no time was left: use a larger -t')
   const context: AgentContext = { ...given, deadline: withinSeconds(seconds, given.deadline) }
   return context.site.transport === 'ssh' ? askBySsh(host, calls, context) : askByNrpe(host, context)
@@ -45,7 +45,7 @@ async function askBySsh(
   const { site, checks } = context
   const loaded = await checks[check]?.()
   if (loaded === undefined) throw new RangeError(`unknown check ${check}`)
-  // A copy of keepalived.conf on that host does not have the new services yet.
+  // Drop the options that name keepalived.conf: a copy on that host does not have the new services yet.
   const {
     config: _,
     'config-id': _id,
@@ -61,7 +61,7 @@ async function askBySsh(
   const request = { command: '', words: (seconds: number) => agentWords(lines, seconds) }
   const answer = toServerAnswer(await callAgent(host, request, readAnswer, context), false)
   if (!answer.ok) return answer
-  // A check that has failed does not report what it has checked.
+  // Fill in `checked` from the calls, because a check that has failed does not report what it has checked.
   const reports = answer.value.reports.map((report, at) => {
     const options = calls[at]
     return options === undefined
@@ -78,7 +78,7 @@ function listChecked({ method, vip, port }: CheckCall['options']): CheckedVip[] 
 }
 
 async function askByNrpe(host: Remote, context: AgentContext): Promise<Outcome<ServerAnswer>> {
-  // check_nrpe would wait for its whole time limit.
+  // Test the port first: on a silent host, check_nrpe would wait for its whole time limit.
   if ((await probeNrpePort(host, context)) === 'silent') return failure('timeout', 'no answer in time')
   const request = { command: agentCommands.readiness, words: () => [] }
   return toServerAnswer(await callAgent(host, request, readAnswer, context), true)

@@ -1,4 +1,7 @@
-/** Loads the occurrences of earlier runs. */
+/**
+ * Loads the occurrences of earlier runs: when each problem, alarm and traffic source was first and last seen.
+ * An occurrence has ended if it has `after`, the time of the first run without it.
+ */
 
 import { checksum } from '@lvs/host/data'
 import { findOwnId, type StateFileProbes, type StoredFile } from '@lvs/host/state'
@@ -30,6 +33,7 @@ export type OccurrenceOptions = ClusterOptions &
 
 export type LoadedOccurrences = Pick<Snapshot, 'occurrences' | 'hasNoStore' | 'observer'>
 
+/** Loads the occurrences, and applies --forget-sources and --confirm-repair. `hasNoStore`: their file cannot be used. */
 export async function loadOccurrences(
   layout: Layout,
   options: OccurrenceOptions,
@@ -57,8 +61,12 @@ export async function loadOccurrences(
  * It also removes their alarms, because nothing could end an alarm whose source is gone.
  */
 function forgetSources(list: readonly Occurrence[]): Occurrence[] {
-  const unseen = new Set(list.flatMap(({ after, alarms = [] }) => (after === undefined ? [] : alarms)))
-  return list.filter(({ kind, alarm }) => kind !== 'source' && !alarm?.services.some(key => unseen.has(key)))
+  const servicesOfLostSources = new Set(
+    list.flatMap(({ after, alarms = [] }) => (after === undefined ? [] : alarms)),
+  )
+  return list.filter(
+    ({ kind, alarm }) => kind !== 'source' && !alarm?.services.some(key => servicesOfLostSources.has(key)),
+  )
 }
 
 /** Moves an open alarm to the present if the clock was set back. As an entry from the future, it would end without a repair. */

@@ -12,9 +12,11 @@ export function listOrigins(directors: readonly ConfiguredDirector[]): Configura
   const known = new Set(directors.flatMap(({ description }) => description?.addresses ?? []))
   return directors.map(({ name, model: { instances }, description, copy, age, silence }) => {
     const peers = new Set(instances.flatMap(({ unicastPeers }) => unicastPeers.map(({ value }) => value)))
-    // A description has no link-local addresses.
+    // Strangers are the unicast peers that belong to no director. A description lists no link-local addresses, so those are
+    // skipped.
     const strangers = [...peers.difference(known)].filter(each => isEachKnown && !each.startsWith('fe80:'))
     const isAlone = isEachKnown && directors.length === 1 && instances.length > 0 && peers.size === 0
+    // A description with an `age` is from an earlier run, so its sockets may be outdated.
     const listening = (age === undefined && description?.listening) || []
     const open = listLocalPorts(instances.flatMap(vipsOf), new Set(), listening)
     return {

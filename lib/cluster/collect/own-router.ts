@@ -20,7 +20,7 @@ import type { Report } from '#wire/report.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { describeFailure } from '#wire/summarize.ts'
 
-/** The kernel needs up to 8 s to give up an old neighbour entry. */
+/** Each ping takes a second, and the kernel needs up to 8 s to give up an old neighbour entry. */
 const maxPings: number = 10
 
 /**
@@ -64,6 +64,7 @@ function describeCutOff(reason: string, device: string): Snapshot['problem'] {
   return { ...describeFailure(text, [action]), isCutOff: true }
 }
 
+/** True if this report shows that some host of the cluster has responded. */
 function hasAnswer({ check, problems }: Report): boolean {
   const asksHost: boolean = ['check_vip_ping', 'check_lvs_director', 'check_vip_service'].includes(check)
   const isSilent: boolean = problems.some(
@@ -85,7 +86,7 @@ async function isGone(router: string, device: string, { probes, deadline }: Cont
     const { state = '' } =
       (all.ok && all.value.find(neighbour => neighbour.address === router && neighbour.device === device)) ||
       {}
-    // The kernel trusts an entry for up to 45 s.
+    // The kernel trusts a REACHABLE entry for up to 45 s, so ask the router directly.
     if (state === 'REACHABLE')
       return (await probeNeighbourMacs({ address: router, device }, probes, deadline))?.length === 0
     if (!/DELAY|PROBE/.test(state)) return isUnanswered(state)

@@ -40,13 +40,14 @@ interface Tasks {
 
 const overUdp = { protocol: 'UDP' } as const
 
+/** Builds the tasks of a plan. A service with `command` runs on the agent of its host, and any other in this process. */
 export async function listTasks(plan: ClusterPlan, layout: Layout, context: AgentContext): Promise<Tasks> {
   const { options } = context
   const loading = Object.entries(context.checks).map(async ([name, load]) => [name, await load()] as const)
   const checks: Checks = new Map(await Promise.all(loading))
   const runOnce = (words: readonly string[], subject?: string, attempt: AttemptNumber = 1) =>
     context.once([words, attempt], async (): Promise<CheckRun> => {
-      // The facts of thousands of connections must not stay in memory.
+      // Keep only the report: the facts of thousands of connections must not stay in memory.
       const { report } = await runCheck(words, context, subject)
       return { report: { ...report, time: context.deadline.today() } }
     })
@@ -57,6 +58,7 @@ export async function listTasks(plan: ClusterPlan, layout: Layout, context: Agen
   })
   const servicesOf = Map.groupBy(plan.services, ({ host }) => host)
   const runTask = async (host: ClusterHost, attempt: AttemptNumber = 1) => {
+    // A redundant host is a VIP that ignores ping, or an unreachable real server. Its host check would add nothing.
     if (host.isRedundant) return { reports: [] }
     const name = nameOf(host)
     const services = plan.planLater?.(host.name) ?? servicesOf.get(host.name) ?? []
@@ -91,7 +93,7 @@ export async function listTasks(plan: ClusterPlan, layout: Layout, context: Agen
       ]
     }),
   )
-  const added = options.call.map(line => ({
+  const ofCallOption = options.call.map(line => ({
     run: async (attempt?: AttemptNumber) => {
       const words = splitWords(line)
       const { report, options } = await runOnce(words, undefined, attempt)
@@ -99,7 +101,7 @@ export async function listTasks(plan: ClusterPlan, layout: Layout, context: Agen
       return { reports: [{ ...locate(report, layout), ...(isUdp && overUdp), ...report }] }
     },
   }))
-  return { here: [...planned, ...added], checks, runTask }
+  return { here: [...planned, ...ofCallOption], checks, runTask }
 }
 
 /**

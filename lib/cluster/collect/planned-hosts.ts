@@ -10,8 +10,9 @@ import type { Snapshot } from '#wire/snapshot.ts'
 import { describeFailure } from '#wire/summarize.ts'
 
 /**
- * Finds the hosts of --planned and --downtimes in the cluster. Only a name that a person has typed must be known: a
- * monitoring system may still have a host that the cluster has lost.
+ * Resolves the words of --planned and --downtimes to the names of hosts, backends, websites and pools in maintenance.
+ * Returns a `problem` for an unknown word of --planned. One of --downtimes is ignored: a monitoring system may still have a host
+ * that the cluster has lost.
  */
 export function findPlannedHosts(
   { planned, downtimes = [] }: Pick<ClusterOptions, 'planned' | 'downtimes'>,
@@ -22,6 +23,7 @@ export function findPlannedHosts(
   const programs = listPrograms(views)
   const backends: NamedHost[] = listBehindProxies(programs)
   const hosts = [...own, ...backends]
+  // Maps each name and address to the name of its host. `CLUSTER-rs-ADDRESS` is the generated name of an unnamed real server.
   const names = new Map([
     ...own.flatMap(({ name, addresses }) =>
       addresses.flatMap(address => [

@@ -33,6 +33,7 @@ export function findReplicas(
   return undefinedIfEmpty(replicas)
 }
 
+/** Lists the replicas of each service. Of several sources for one replica, the best one that knows its state counts. */
 export function listReplicas({ layout, reports, views, direct = [] }: ReplicaSources): Replica[] {
   const asked = reports.filter(({ observed }) => observed?.databases?.length)
   const programs = listPrograms(views)
@@ -54,11 +55,12 @@ export function listReplicas({ layout, reports, views, direct = [] }: ReplicaSou
       const isReplica: boolean =
         result.isReadOnly === true ||
         result.replication?.isDesynced ||
-        (server !== undefined && isWaiting(server))
+        (server !== undefined && isLiveSpare(server))
       return address && isReplica ? readOwn(server?.name ?? index.nameOf(address), result) : []
     })
     // With several pools, it is unknown which leader has answered.
     const hasOnePool: boolean = new Set(namesOf(pools)).size === 1
+    // Without IPVS (no scheduler) and without a proxy, the database runs on the directors themselves.
     const hasOwnDatabases: boolean = scheduler === undefined && pools.length === 0
     const ofDirectors = direct.flatMap(({ key, host, database }) =>
       key === service && hasOwnDatabases && database && isOwn(database, host, key, views)
@@ -99,12 +101,14 @@ function isOwn(
   )
 }
 
+/** Returns the replication state that a database reports about itself. `hidden` is the reason why it reports none. */
 function readOwn(name: string, { replication, hidden, isReadOnly }: DatabaseResult): ServerReplica {
   const reason = isReadOnly === false ? 'no source' : hidden
   return { ...(replication ?? { state: 'unknown', reason }), name }
 }
 
-function isWaiting({ whyUnused, alive }: Server): boolean {
+/** True for a live server that its pool does not use, because it has another role or is a backup. */
+function isLiveSpare({ whyUnused, alive }: Server): boolean {
   return (whyUnused === 'other role' || whyUnused === 'backup') && alive === 'yes'
 }
 
@@ -124,12 +128,12 @@ function listOfLeader(pool: Pool, { replicas, hidden, isReadOnly }: DatabaseResu
   if (isReadOnly || pool.needs === 'follower') return []
   const hostOf = ({ address }: Server): string => parseAddress(splitAddress(address).host ?? '')?.text ?? ''
   const hosts = new Set(pool.servers.map(hostOf))
-  // A replica may connect from another address than the proxy uses.
+  // A replica may connect from another address than the proxy uses. So an absence only counts if all listed ones are known.
   const knowsAll: boolean = replicas?.every(({ address }) => address && hosts.has(address)) === true
   const isAlone = (server: Server): boolean =>
     !pool.servers.some(each => each !== server && hostOf(each) === hostOf(server))
   const find = (server: Server) => replicas?.find(({ address }) => address && address === hostOf(server))
-  return pool.servers.filter(isWaiting).map((server): ServerReplica => {
+  return pool.servers.filter(isLiveSpare).map((server): ServerReplica => {
     const { name, whyUnused } = server
     if (!isAlone(server)) return { name, state: 'unknown', reason: hidden }
     const { state, reason, seconds }: Partial<Replication> = find(server) ?? {}

@@ -59,11 +59,16 @@ const recheckSeconds = 5
 /** Milliseconds that a notify script gets to start a service. */
 const startMs = 1_500
 
+/**
+ * Runs the test requests, pings the hosts and queries their agents. Returns all results as a snapshot without its times.
+ * Above --max-hosts, real servers or VIPs are `many`: only those are checked that a problem of the other results points to.
+ */
 export async function runPlan(
   plan: ClusterPlan,
   layout: Layout,
   context: AgentContext,
 ): Promise<UntimedSnapshot> {
+  // A check sends no ARP request for a VIP whose neighbour entry is stale: that would repair it on this host only.
   const stale = Promise.withResolvers<ReadonlySet<string>>()
   const isKnownStale = async (address: string) =>
     layout.vips.includes(address) && (await stale.promise).has(address)
@@ -86,23 +91,26 @@ export async function runPlan(
   const checkInTurn = (host: ClusterHost) => starts[host.kind].run(handleEvents).then(() => runTask(host))
   const checkOnce = (host: ClusterHost) =>
     checked.getOrInsertComputed(host, () => hadHeadStart.then(() => checkInTurn(host)))
-  // A silent host uses up the time limit of its services. So likely suspects are checked meanwhile, but only real ones count.
+  // A silent host uses up the time limit of its services. So likely suspects are checked early, but only confirmed ones count.
   const checkEarly = (names: readonly string[]) => {
     for (const host of select(names)) if (checked.size < max) checkOnce(host).catch(() => undefined)
   }
-  const follow = async (running: Promise<AgentResults>) => {
+  const checkSuspectsOf = async (running: Promise<AgentResults>) => {
     const heard = await running
     checkEarly(findSuspects([heard], index))
     return heard
   }
   // Early queries keep the order of the plan, as the real suspects do. So the limit cuts both lists at the same host.
-  let guessed: Promise<unknown> = Promise.resolve()
+  let earlyChecks: Promise<unknown> = Promise.resolve()
   const followInOrder = ({ run, about }: Task) => {
     const running = run()
-    guessed = Promise.all([waitUntilIdle(healthyResponseMs, running, context.deadline), guessed]).then(
+    earlyChecks = Promise.all([
+      waitUntilIdle(healthyResponseMs, running, context.deadline),
+      earlyChecks,
+    ]).then(
       ([hasEnded]) => {
         if (!hasEnded && about !== undefined) checkEarly(listHosts(index.serviceOf(about), index))
-        follow(running).catch(() => undefined)
+        checkSuspectsOf(running).catch(() => undefined)
       },
       () => undefined,
     )
@@ -125,7 +133,7 @@ export async function runPlan(
   const directors = plan.hosts.filter(({ local }) => local !== undefined)
   const askedDirectly = hadHeadStart.then(() => askDirectly(directors, checks, context))
   askedDirectly.catch(() => undefined)
-  // In the order of the results.
+  // The second attempts, in the same order as `results` below.
   const again = [...few.map(host => () => runTask(host, 2)), ...here.map(task => () => task.run(2))]
   const repeat: RepeatChecks = async (heard, isOld) => {
     const later = [...heard]
@@ -137,7 +145,7 @@ export async function runPlan(
   }
   const firsts = new Map(few.map(host => [host, Promise.withResolvers<AgentResults>()]))
   const ofFew = runInTurns(few, async host => {
-    const heard = await follow(checkFirst(host))
+    const heard = await checkSuspectsOf(checkFirst(host))
     firsts.get(host)?.resolve(heard)
     return heard
   }).then(all => repeat(all, matchUnconfirmed(all)))
@@ -145,7 +153,7 @@ export async function runPlan(
     [...firsts].flatMap(([host, { promise }]) => (host.kind === kind ? { host, heard: promise } : []))
   const ofVips = Promise.all([connecting, ...listFirst('VIP').map(({ heard }) => heard)])
   const running: RunningChecks = {
-    areVipsWell: ofVips.then(all => !all.flat().some(({ reports }) => reports.some(isLost))),
+    areVipsWell: ofVips.then(all => !all.flat().some(({ reports }) => reports.some(isVipFailure))),
     directors: listFirst('director').map(({ host, heard }) => ({ heard, askAgain: () => runTask(host, 2) })),
   }
   const watching = watchNeighbours(layout, running, stale.resolve, context).finally(() =>
@@ -175,7 +183,7 @@ export async function runPlan(
   }
 }
 
-function isLost({ check, state }: Report): boolean {
+function isVipFailure({ check, state }: Report): boolean {
   return state === 'CRITICAL' && (check === 'check_vip_ping' || check === 'check_vip_service')
 }
 
@@ -199,18 +207,15 @@ function listHosts(service: VirtualService | undefined, index: AddressIndex): st
   return service === undefined ? [] : [service.vip ?? [], index.serversOf(service)].flat()
 }
 
-/**
- * A server is suspect if it needs so many times as long as the quickest sibling.
- * One slow response of a real server proves nothing. So the monitoring host repeats the request, and saves the result.
- */
-const factor: number = 10
+/** A real server seems slow if it needs so many times as long as the quickest one of its service. */
+const slowFactor: number = 10
 /** Limits the services that are measured again, because one slow host may be behind many of them. */
 const maxServices: number = 5
-/** Seconds for all that follows. */
-const redundancy: number = 3
+/** Seconds that the rest of the run needs. */
+const reservedSeconds: number = 3
 
 /**
- * Repeats the test requests of the services in which one real server seems slow.
+ * Repeats the test requests of the services in which one real server seems slow, since one response proves nothing.
  * @param heard the results of the tasks, in their order
  */
 export async function timeSlowServers(
@@ -229,7 +234,7 @@ export async function timeSlowServers(
   if (asked.length === 0) return undefined
   const began: number = deadline.elapsed()
   const repeated = asked
-    .filter(({ first }) => isSuspicious(first, secondsLeft(deadline) - redundancy))
+    .filter(({ first }) => isSuspicious(first, secondsLeft(deadline) - reservedSeconds))
     .slice(0, maxServices)
     .map(async ({ key, sample, first }) => {
       const later: DirectResult[] = (await Promise.all([sample(), sample()])).flatMap(listAnswers)
@@ -257,7 +262,7 @@ function listAnswers(report: Pick<Report, 'observed'> | undefined): DirectResult
  */
 function isSuspicious(answers: readonly DirectResult[], left: number): boolean {
   const times: number[] = answers.map(({ seconds = 0 }) => seconds)
-  const min: number = Math.max(slowMs / 1000, factor * Math.min(...times))
+  const min: number = Math.max(slowMs / 1000, slowFactor * Math.min(...times))
   return times.some(time => time >= min) && Math.max(...times) < left
 }
 
@@ -267,10 +272,7 @@ function sumUp(answers: readonly DirectResult[], seconds: number): TimeBucket {
   return { age: 0, seconds, requests: answers.length, failed: 0, ms }
 }
 
-/**
- * Milliseconds for a connection. The kernel repeats a lost SYN after one second.
- * Each director gets the same test request as the VIP: at its own address, or else through its agent.
- */
+/** Milliseconds for a connection. The kernel repeats a lost SYN after one second. */
 const connectMs = 1_300
 /**
  * How often a failing request is sent.
@@ -281,7 +283,7 @@ const tries = 3
 /** A request to one director, with its command line. */
 type DirectCall = Pick<DirectAnswer, 'host' | 'key'> & { readonly words: readonly string[] }
 
-/** Sends the test requests to the own addresses of the directors. A request that gets no connection has no result. */
+/** Sends the test request of each VIP to the own addresses of the directors. A request without a connection has no result. */
 async function askDirectly(
   hosts: readonly ClusterHost[],
   checks: Checks,
@@ -375,6 +377,7 @@ function targetOf(call: CheckCall, checks: Checks): string | undefined {
   return 'exitCode' in read ? undefined : describeTarget(read)
 }
 
+/** Converts the report of a test request to one director. `clients: 'nothing yet'` marks a problem that is only a risk. */
 function toAnswer(
   { host, key }: Pick<DirectAnswer, 'host' | 'key'>,
   { state, problems: all, certificateEnd, observed }: Omit<Report, 'host'>,

@@ -4,7 +4,7 @@ import { type CommandOutcome, type Probes, pause, success } from '@lvs/host/prob
 import { type Deadline, withinSeconds } from '@lvs/plugin'
 import { uniq } from 'es-toolkit/array'
 
-/** Milliseconds between two programs that answer the same kind of query. */
+/** Milliseconds between two runs of ip for the same kind of query. */
 const intervalMs = 250
 /** After this many queries at once, the interval is longer. The checks of a large cluster wait for seconds anyway. */
 const crowd = { questions: 10, intervalMs: 600 }
@@ -15,9 +15,9 @@ const matchRoute = 'route get fibmatch'
 type Answers = ReadonlyMap<string, CommandOutcome>
 
 /**
- * Returns a `command` probe in which queries to ip that follow each other closely wait for one common program. Each silent
- * service queries its route, the interfaces and the neighbours, and with thousands of open connections, starting a program
- * blocks this process for 10 ms or more. Each response is still read after its query.
+ * Returns a `command` probe in which queries to ip that follow each other closely share one process. Each silent service queries
+ * its route, the interfaces and the neighbours, and with thousands of open connections, starting a process takes 10 ms or more.
+ * Nothing is cached: the shared process starts after each of its queries was made.
  */
 export function batchIpQueries(probes: Probes, deadline: Deadline): Probes['command'] {
   const limit = () => withinSeconds(sharedTimeoutSeconds, deadline)
@@ -61,8 +61,8 @@ function makeBatches(
 }
 
 /**
- * Looks up the routes to many addresses with one call of ip.
- * It prints a line for each route, and names the number of each query that has none.
+ * Looks up the routes to many addresses with one call of ip. Returns an empty map if its output cannot be matched to them.
+ * ip prints a line for each route, and `Command failed -:N` if query number N has none.
  */
 async function matchRoutes(
   addresses: readonly string[],

@@ -49,15 +49,15 @@ export function locateSharedFile(
  * Returns the shared file for the check outputs of one host.
  * It ignores the ssh option `User=`, which a generated service adds for `USER@HOST`.
  */
-export function findOutputs({ site, 'ssh-option': path }: ClusterKey, address: string): SharedFile {
-  const others: string[] = path.filter(each => !each.startsWith('User='))
+export function findOutputs({ site, 'ssh-option': sshOptions }: ClusterKey, address: string): SharedFile {
+  const others: string[] = sshOptions.filter(each => !each.startsWith('User='))
   return locateSharedFile({ site, 'ssh-option': others }, `outputs-${address}`)
 }
 
 /** Reads both clocks. Returns undefined without /proc; then nothing is shared. */
 export async function readMoment(probes: Probes, deadline: Deadline): Promise<Clocks | undefined> {
   const [boot, uptime] = await Promise.all(
-    ['/proc/sys/kernel/random/boot_id', '/proc/uptime'].map(path => probes.readFile(path, 1_000)),
+    ['/proc/sys/kernel/random/boot_id', '/proc/uptime'].map(sshOptions => probes.readFile(sshOptions, 1_000)),
   )
   if (!boot?.ok || !uptime?.ok) return undefined
   return {

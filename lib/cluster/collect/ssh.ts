@@ -1,3 +1,5 @@
+/** Runs ssh to the host of an agent: chooses its keys and options, and retries a connection that sshd has dropped. */
+
 import { type CommandOutcome, type Probes, pause, Semaphore, waitAtMost } from '@lvs/host/probes'
 import { sshVariable } from '@lvs/host/system'
 import { acceptsSetup, findSshUser, locateHostKeys, type Site, setupUser } from '@lvs/objects/site'
@@ -11,8 +13,8 @@ export interface SshLogin {
   /** True if the login uses the files of `lvs-checks ssh-setup`. */
   readonly isSetUp: boolean
   /**
-   * What `serve` may keep open for the next call.
-   * The command is only kept for the user of the agent: the shell of another user might read its open stdin.
+   * What the long-running `lvs-checks serve` may keep open for the next call.
+   * The remote command is only kept for the user of ssh-setup: the shell of another user might read its open stdin.
    */
   readonly keeps: 'nothing' | 'connection' | 'connection and command'
   /** The key of the site file, if this user cannot read it. */
@@ -84,6 +86,7 @@ export async function chooseLogin(
       settings: [...(await addCredentials(jump, credentials, probes, deadline)), ...unattended],
     })),
   )
+  // A user who sets ControlMaster or ControlPath manages the connections without this program.
   const mayKeep: boolean = !site.ssh.options.some(option => /^\s*Control/i.test(option))
   const keeps = !mayKeep ? 'nothing' : user === setupUser ? 'connection and command' : 'connection'
   return { isSetUp, keeps, unreadKey, jumps, settings: settings.filter(setting => setting !== false) }
@@ -108,13 +111,14 @@ export async function logIn(
       return (isKept && probes.runKeptSsh?.(argv, mayStay, deadline)) || probes.command('ssh', argv, deadline)
     }
     const run: CommandOutcome = await (login.jumps.length === 0 ? start() : startInTurn(start))
+    // 255 is a failure of ssh itself. Any other exit code is that of the remote command.
     if (!run.ok || run.value.exitCode !== 255) return run
     const { message } = locateFailure(run.value.stderr, login.jumps)
     if (connect === connectSeconds.first && isGreetingLate(message)) {
       connect = connectSeconds.again
       continue
     }
-    // Runs that were dropped together must not come back together.
+    // The pause is random, so that runs that were dropped together do not come back together.
     const wait: number = (pauses[drops] ?? Number.POSITIVE_INFINITY) * (0.5 + Math.random())
     const isWorthTrying: boolean = isDropped(message) || (drops === 0 && mayBeDropped(message))
     if (!isWorthTrying || remaining(deadline) < wait + 2_000) return run
@@ -160,6 +164,7 @@ export function isDropped(message: string): boolean {
   )
 }
 
+/** True if ssh names no reason, or only a closed connection. A verbose second try shows whether sshd has dropped it. */
 function mayBeDropped(message: string): boolean {
   return message.trim() === '' || /^Connection (?:to \S+ )?(?:closed|reset) by /m.test(message)
 }

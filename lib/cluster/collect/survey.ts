@@ -41,7 +41,7 @@ export interface FoundCluster {
 interface ExpectedDirector {
   /** True if its last response has lacked a part. Then each part gets a request of its own, and none waits for the results. */
   isAskedApart: boolean
-  /** Saves for the next run whether this response lacks a part. */
+  /** Saves for the next run whether this response lacks its description or its local services. */
   note(isLacking: boolean): Promise<void>
   /** Hands over the description that came with the results. Without one, the survey requests it. */
   deliver(description?: string, failure?: Failure): void
@@ -70,13 +70,15 @@ interface DescribeReply {
  */
 export type SurveyTiming = 'at once' | 'with the checks' | 'never'
 
-/** Milliseconds in which the agent of a director begins its checks. A second process would slow down a small host. */
-const agentStart = 500
+/**
+ * Milliseconds before a separate request for a description, in which the agent begins its checks. Two starts slow a small host.
+ */
+const agentStartMs = 500
 /**
  * How many milliseconds the survey waits for a description that comes with the results.
  * Slow checks must not keep a changed description from the plan.
  */
-const slowAgent = 5_000
+const slowAgentMs = 5_000
 /** A director that needs longer counts as not responding. */
 const maxWaitMs = 10_000
 /** The same limit as in the site file. */
@@ -96,7 +98,7 @@ export class Survey {
     this.#urgency = urgency
   }
 
-  /** Returns as soon as the last known descriptions are read. */
+  /** Starts the queries, and returns once the saved descriptions are read. A single named host brings in its unicast peers. */
   async start(named: readonly DirectorSource[]): Promise<this> {
     this.#seeksPeers =
       this.#surveying.site.directors === undefined && named.length === 1 && named[0]?.copy === undefined
@@ -107,6 +109,7 @@ export class Survey {
     return this
   }
 
+  /** Returns the best known configuration of each director. That of a silent one loses what the others have dropped since. */
   listSources(): DirectorSource[] {
     const sources = this.#selectOthers(this.#listKnown())
     const current = sources.flatMap(({ isCurrent, model }) => (isCurrent ? model : []))
@@ -211,7 +214,7 @@ export class Survey {
     const isWithChecks = this.#urgency === 'with the checks'
     const addsPeers = this.#seeksPeers && !isPeer
     const delivered = Promise.withResolvers<string | undefined>()
-    const recall = async () => {
+    const loadSaved = async () => {
       const [found, calls] = await Promise.all([file.load(), callsFile.load()])
       const read = found === undefined ? undefined : readDescription(found, this.#models)
       if (read?.ok) entry.earlier = { description: read.value, time: file.savedAt ?? 0 }
@@ -220,10 +223,10 @@ export class Survey {
       if (addsPeers && isWithChecks) await this.#setPeers(chooseSource(entry, deadline.today()))
     }
     const findMaxWait = (): number => {
-      if (!entry.isAskedApart) return entry.earlier || named.copy ? slowAgent : 0
-      return entry.earlier && !hasTimedService(site) ? agentStart : 0
+      if (!entry.isAskedApart) return entry.earlier || named.copy ? slowAgentMs : 0
+      return entry.earlier && !hasTimedService(site) ? agentStartMs : 0
     }
-    const loaded = recall()
+    const loaded = loadSaved()
     const ask = async () => {
       const maxWait = isWithChecks ? await loaded.then(findMaxWait) : 0
       const sent = maxWait === 0 ? undefined : await waitAtMost(maxWait, delivered.promise)
@@ -301,7 +304,7 @@ interface SourceClues {
 
 /**
  * Chooses the source for the configuration of a director. Its own response wins.
- * Without one, the newer of its last known description and its copy counts.
+ * Without one, the newer of its last known description and its copy counts. `loaded` says whether keepalived uses its files.
  */
 export function chooseSource({ named, earlier, answer }: SourceClues, now: number): DirectorSource {
   const fresh = answer?.ok ? answer.value : undefined
@@ -320,7 +323,7 @@ export function chooseSource({ named, earlier, answer }: SourceClues, now: numbe
         isCurrent: true,
         next: fresh.model,
       }
-    // Without a process, the agent can only guess the path.
+    // Without a running keepalived, the agent can only guess the path of its file, so the earlier description wins.
     if (fresh?.loaded === 'stopped' && fresh.file !== description.file) return { ...use(description), age }
   }
   return fresh === undefined ? { ...named, silence } : { ...use(fresh), isCurrent: true }
@@ -349,7 +352,7 @@ export function narrowModel(
     blocks.flatMap(block => block.realServers.map(({ address }) => `${keyOf(block)} ${address}`)),
   )
   const keys = new Set(blocks.map(keyOf))
-  // The others never had these: the director itself as its server, and its number for a firewall mark.
+  // Keep what differs between directors by design: the director as its own real server, and its number for a firewall mark.
   const isOwn = (block: DescribedVirtualServer, address: string): boolean =>
     isOwnServer(address, { block, model: old, addresses }) &&
     blocks.some(

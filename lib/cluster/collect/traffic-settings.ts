@@ -20,6 +20,7 @@ export interface PlacedSettings {
 
 type Entries = ReadonlyMap<string, SiteTraffic>
 
+/** Returns the settings of the cluster and of each service, pool and website, and notes about entries that match nothing. */
 export function placeTrafficSettings(
   { traffic, trafficEntries }: Site,
   { layout, views }: Pick<Snapshot, 'layout' | 'views'>,
@@ -38,7 +39,7 @@ export function placeTrafficSettings(
     ...pools.flatMap(name => convert(name, byName.get(name.toLowerCase()))),
     ...listOfWebsites(known, byName),
   ]
-  // A director that does not respond may have the website.
+  // An entry only counts as unmatched if all directors have responded: a silent one may have the website.
   const isComplete: boolean = layout.directors.every(({ name }) => views.some(({ host }) => host === name))
   return {
     settings: all.length === 0 ? undefined : uniqueBy(all, each => JSON.stringify(each)),
@@ -70,6 +71,9 @@ function listOfWebsites(websites: readonly (readonly string[])[], entries: Entri
   })
 }
 
+/**
+ * Converts an entry of the site file: percent to a share, and seconds to milliseconds. `of` is undefined for the whole cluster.
+ */
 function convert(of: string | undefined, given: SiteTraffic | undefined): TrafficSetting[] {
   if (!isGiven(given)) return []
   const { enabled, warning, critical, slow } = given

@@ -46,19 +46,20 @@ export type TransportContext = Pick<Context, 'probes' | 'deadline' | 'progress'>
  */
 export type AnswerReader<Answer> = (output: string, exitCode: number | undefined) => Answer | undefined
 
+/** Sends a request by the transport of the site file. Returns what `read` parses, or a failure with a reason and a hint. */
 export async function callAgent<Answer>(
   remote: Remote,
   request: AgentRequest,
   read: AnswerReader<Answer>,
-  reaching: TransportContext,
+  context: TransportContext,
 ): Promise<Outcome<Answer>> {
-  const host = { family: systemOf(remote.name, reaching.site), ...remote }
-  using _ = reaching.progress?.waitFor(host.name)
-  const site: Site = narrowToHost(host.name, reaching.site)
+  const host = { family: systemOf(remote.name, context.site), ...remote }
+  using _ = context.progress?.waitFor(host.name)
+  const site: Site = narrowToHost(host.name, context.site)
   const call = site.transport === 'ssh' ? callBySsh : callByNrpe
-  const answer = await call(host, request, read, { ...reaching, site })
-  if (answer !== unresolved || reaching.options.site !== undefined) return answer
-  const hint: Hint | undefined = await suggestSiteFile(host.address, reaching.probes)
+  const answer = await call(host, request, read, { ...context, site })
+  if (answer !== unresolved || context.options.site !== undefined) return answer
+  const hint: Hint | undefined = await suggestSiteFile(host.address, context.probes)
   return {
     ...unresolved,
     hint: hint ?? [elsewhere(fix('Correct the name, or use the address of this host'))],
@@ -69,9 +70,9 @@ async function callByNrpe<Answer>(
   host: Remote,
   request: AgentRequest,
   read: AnswerReader<Answer>,
-  reaching: TransportContext,
+  context: TransportContext,
 ): Promise<Outcome<Answer>> {
-  const { site, options, probes, deadline } = reaching
+  const { site, options, probes, deadline } = context
   const directories: string[] = listPluginDirectories(site)
   const program = await findCheckNrpe(
     options['check-nrpe'],
@@ -117,6 +118,7 @@ async function callBySsh<Answer>(
     return writeRemoteCommand([check, ...words(seconds)], listPluginDirectories(site), site)
   }
   const listWords = (): string[] => [...familyWords(options), '--', address, writeCommand()]
+  // Only `lvs-checks setup` has `runAsAdmin`, which uses the login of the administrator.
   const run = await (probes.runAsAdmin?.(address, writeCommand(), deadline) ??
     logIn(login, listWords, probes, deadline))
   if (!run.ok) return run.kind === 'timeout' ? failure('timeout', describeSilence(login)) : run
@@ -130,6 +132,7 @@ async function callBySsh<Answer>(
   )
 }
 
+/** Returns a failure if the output is a response that exceeds a limit, or has a later format. */
 async function explainLimit({ stdout }: CommandResult): Promise<Failure | undefined> {
   if (!stdout.includes('{"')) return undefined
   // Loaded on demand, because a relayed check needs no schema.

@@ -9,7 +9,8 @@ interface WithSnapshot {
 }
 
 /**
- * Takes a snapshot, and adds the first failure of the state directory to it. Then it drops what was derived from the snapshot.
+ * Takes a snapshot, and adds the first failure of the state directory to it.
+ * After a failure, it returns only the snapshot: the other keys of `Taken` were derived without that failure.
  * Only a refused write alarms, because the next write replaces a damaged file.
  * @param isService false for a call by hand, which only gets a note, so that it keeps its exit code on a read-only system
  */

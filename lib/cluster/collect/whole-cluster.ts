@@ -51,12 +51,12 @@ import { Survey, type SurveyTiming } from './survey.ts'
 import { placeTrafficSettings } from './traffic-settings.ts'
 
 /** Milliseconds that the checks wait for directors about which nothing is known: for the first one, then for the others. */
-const beforeChecks = { first: 2_000, others: 500 }
+const beforeChecksMs = { first: 2_000, others: 500 }
 /** Milliseconds that a description may come after all other results. */
-const afterChecks = 4_000
+const afterChecksMs = 4_000
 
 /** Seconds that the predictions for the largest clusters need. The alarms of a run matter more. */
-const forPredictions = 3
+const predictionSeconds = 3
 
 /**
  * From so many reports, a garbage collection is worth it: the closed sockets of so many checks fill 20 MB, which the model
@@ -80,6 +80,7 @@ interface Surveyed {
   readonly compared?: number
 }
 
+/** Takes the snapshot. Invalid input, and a monitoring host that is cut off, give a snapshot with only a `problem`. */
 export async function surveyWhole(given: ClusterOptions, context: Context): Promise<Surveyed> {
   const { deadline } = context
   const began: number = deadline.today()
@@ -90,16 +91,16 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
   })
   try {
     const { site, options, named } = await readCluster(given, context.probes, deadline)
-    const urgency: SurveyTiming = given.configuration ? 'at once' : 'with the checks'
-    const survey = await new Survey({ ...context, site, options }, urgency).start(named)
+    const timing: SurveyTiming = given.configuration ? 'at once' : 'with the checks'
+    const survey = await new Survey({ ...context, site, options }, timing).start(named)
     const probes = shareRoutes(context.probes, deadline)
     const done = new Map<string, Promise<unknown>>()
     const once: AgentContext['once'] = (key, work) =>
       done.getOrInsertComputed(JSON.stringify(key), work) as ReturnType<typeof work>
-    const neededProbes = { ...context, probes, site, options, survey, once }
-    // No check follows, so a busy director may use most of the time.
+    const agentContext = { ...context, probes, site, options, survey, once }
+    // With --configuration no check follows, so a busy director may use most of the time.
     if (options.configuration) await survey.finish(0.8 * remaining(deadline))
-    const { plan, gathered: ofChecks } = await runRounds(survey, neededProbes)
+    const { plan, gathered: ofChecks } = await runRounds(survey, agentContext)
     if (plan === undefined) return { snapshot: finish(ofChecks) }
     if (ofChecks.reports.length >= manyReports) collectGarbage()
     const problem = options.configuration ? undefined : await findOwnOutage(ofChecks, context)
@@ -112,10 +113,10 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
       given,
       began,
     )
-    const gathered: UntimedSnapshot = await addWebsites({ ...ofChecks, ...earlier }, plan, neededProbes)
+    const gathered: UntimedSnapshot = await addWebsites({ ...ofChecks, ...earlier }, plan, agentContext)
     const { sources, silentPeers } = await survey.finish(0)
     const directors = nameDirectors(sources)
-    const found: AskedCluster = { directors, plan, asking: neededProbes }
+    const found: AskedCluster = { directors, plan, asking: agentContext }
     const { reports: compared, collectionErrors } = await checkConfiguration(found, silentPeers)
     refuseUnknownTrackers(directors, given)
     const leaderScripts = [...site['leader-scripts'], ...options['leader-script']]
@@ -141,7 +142,7 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
       naming: nameCluster(options),
       grace: site.notify.grace,
       isStarved: isStarved(deadline) || undefined,
-      isLate: secondsLeft(deadline) < forPredictions || undefined,
+      isLate: secondsLeft(deadline) < predictionSeconds || undefined,
       ...(notes.length > 0 && { notes }),
       ...findPlannedHosts(options, gathered),
     })
@@ -173,8 +174,8 @@ async function addWebsites(
  */
 async function runRounds(survey: Survey, context: AgentContext): Promise<Round> {
   const isUnknown = ({ copy, description }: DirectorSource) => !copy && !description
-  await survey.wait(beforeChecks.first, () => survey.listSources().every(isUnknown))
-  await survey.wait(beforeChecks.others, () => survey.listSources().some(isUnknown))
+  await survey.wait(beforeChecksMs.first, () => survey.listSources().every(isUnknown))
+  await survey.wait(beforeChecksMs.others, () => survey.listSources().some(isUnknown))
   let planned = survey.listSources()
   let round = runRound(planned, context)
   while (survey.listWaiting().length > 0) {
@@ -182,7 +183,7 @@ async function runRounds(survey: Survey, context: AgentContext): Promise<Round> 
     const ended = round.then(({ gathered }) => {
       if (survey.listWaiting().every(each => isSilent(each, gathered))) return undefined
       survey.askRest()
-      return waitAtMost(afterChecks, answered)
+      return waitAtMost(afterChecksMs, answered)
     })
     if ((await Promise.race([answered, ended])) === undefined) survey.close()
     const sources = survey.listSources()
@@ -202,6 +203,7 @@ function isSilent(address: string, { layout, collectionErrors = [] }: UntimedSna
   )
 }
 
+/** True if two lists of sources give the same plan. An unchanged model is the same object, so `===` is enough. */
 function havePlanInCommon(one: readonly DirectorSource[], other: readonly DirectorSource[]): boolean {
   const list = (sources: readonly DirectorSource[]) =>
     sources.flatMap(({ model, given, description: { file, configId, addresses } = {} }) => [
@@ -248,6 +250,7 @@ function usesSockets({ options, site }: AgentContext): boolean {
   return options.site === undefined && site.transport === 'ssh'
 }
 
+/** Plans a run. It omits the comparison of two copies (`peer`) if one of the two directors has described itself. */
 function planChecks(sources: readonly DirectorSource[], site: Site): ClusterPlan {
   const whole = makeClusterPlan(asCopies(sources, site), site, undefined, undefined, true)
   const described = whole.hosts.flatMap(({ name }, at) =>
@@ -315,7 +318,7 @@ export function takeOver(
     occurrence.observer === undefined ? occurrence : { ...occurrence, observer },
   )
   const replaced = new Set(handed.map(identifyOccurrence))
-  // A silence that the other node has ended leaves no entry.
+  // A `silence` is an alarm about vanished clients. If the other node has ended one, it hands no entry over.
   const isEnded = ({ silence }: Occurrence): boolean => !!silence && about === 'clients' && !!handover?.packed
   const kept: Occurrence[] = own.list.filter(
     each => !replaced.has(identifyOccurrence(each)) && !isEnded(each),

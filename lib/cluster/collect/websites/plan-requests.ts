@@ -34,12 +34,17 @@ interface WebsiteOnPort {
   readonly name: string
   readonly port: WebPort
   readonly website: OfferedWebsite
+  /** Set if the site file gives its URL, or if only the site file knows the website. */
   readonly isListed?: true
 }
 
 const validName: RegExp = /^[a-z\d_][a-z\d._-]{0,252}$/
 const validPath: RegExp = /^\/[\w./-]{0,100}$/
 
+/**
+ * Plans the requests to the websites of the site file and of the proxies, and lists the skipped websites with their reasons.
+ * `port.usual` is the test request of the service itself, which these requests do not repeat.
+ */
 export function planVisits(all: readonly WebPort[], site: Site): PlannedVisits {
   const ports: WebPort[] = all.filter(({ service }) => site.services[toSiteKey(service)]?.check !== 'none')
   const given = new Map(Object.entries(site.websites ?? {}).map(([name, each]) => [name.toLowerCase(), each]))
@@ -62,7 +67,7 @@ export function planVisits(all: readonly WebPort[], site: Site): PlannedVisits {
   const planned: PlannedVisit[] = dropRepeated(
     usable.flatMap(port => [...planPages(port), ...planStandbys(port)]),
   )
-  // A website that demands a client certificate often has a redirect on port 80.
+  // A website that is tested with TLS does not count as skipped because of its plain port, which often only redirects.
   const askedWithTls = new Set(
     usable.flatMap(({ name, website }) => (website.protocol === 'http' ? [] : name)),
   )
@@ -186,6 +191,7 @@ function dropSharedPages(offers: readonly WebsiteOnPort[]): WebsiteOnPort[] {
   })
 }
 
+/** Plans a request to the VIP for each page of a website. A TLS website without a page only gets a handshake. */
 function planPages(offer: WebsiteOnPort): PlannedVisit[] {
   const { name, port, website, isListed } = offer
   const { usual, isDown, lostPools, isCertain } = port
@@ -201,7 +207,7 @@ function planPages(offer: WebsiteOnPort): PlannedVisit[] {
     ({ path }) => usual?.name !== name || (path !== usual.path && (isListed || path !== '/')),
   )
   return own.map(({ path, pool }) => {
-    // An application may have no page at the beginning of its paths. A proxy may answer 503 on purpose.
+    // Only `/` with a pool must work. An application may have no page at another path, and a proxy may answer 503 on purpose.
     const isSure: boolean = isCertain && path === '/' && pool !== undefined
     const kind: WebsiteRequest['kind'] = isListed ? 'listed' : isSure ? 'discovered' : 'doubtful'
     const isPaused = isDown || lostPools.has(pool) || undefined
@@ -210,8 +216,8 @@ function planPages(offer: WebsiteOnPort): PlannedVisit[] {
 }
 
 /**
- * Plans the requests to the standbys, which only read their certificates.
- * The request of the service goes there too, so its name needs no second one.
+ * Plans the TLS handshakes with the standbys, which read their certificates.
+ * The test request of the service goes to the standbys too, so its host name needs no second one.
  */
 function planStandbys(offer: WebsiteOnPort): PlannedVisit[] {
   const { name, port, website, isListed } = offer

@@ -56,6 +56,7 @@ export interface Standby {
   readonly names: ReadonlySet<string>
 }
 
+/** Lists the TCP ports of the VIPs, each with the websites of its proxy, its present failures, and its standbys. */
 export function listWebPorts(gathered: UntimedSnapshot, plan: ClusterPlan, site: Site): WebPort[] {
   const { layout, views, reports } = gathered
   const calls: ReadonlyMap<string, CheckCall> = indexCalls(plan)
@@ -64,7 +65,7 @@ export function listWebPorts(gathered: UntimedSnapshot, plan: ClusterPlan, site:
   const proxied: string[] = views.flatMap(({ services = [] }) => services.map(({ key }) => key))
   return uniq([...calls.keys(), ...proxied]).flatMap((service): WebPort | [] => {
     const { host: vip = '', port } = parseEndpoint(service.replace(/^TCP /, '')) ?? {}
-    // An agent must not choose the target of a request.
+    // Only known VIPs count, because an agent must not be able to choose the target of a request.
     if (!service.startsWith('TCP ') || port === undefined || !index.isVip(vip)) return []
     const isVipOwner = ({ services = [] }: HostView): boolean =>
       services.some(each => each.key === service && each.isHeld)
@@ -75,19 +76,19 @@ export function listWebPorts(gathered: UntimedSnapshot, plan: ClusterPlan, site:
     const proxy = [...holders, ...others].map(each => findProxy(each, service)).find(Boolean)
     const websites: OfferedWebsite[] = listOffered(proxy, service)
     const usual: UsualRequest | undefined = readUsual(calls.get(service))
-    const ofVip: SentProblem[] = (requests.get(index.findServices(service)[0]?.key ?? '') ?? [])
+    const requestFailures: SentProblem[] = (requests.get(index.findServices(service)[0]?.key ?? '') ?? [])
       .flatMap(({ problems }) => problems)
       .filter(
         ({ state, rule, values }) => state === 'CRITICAL' && !hasTrait(values?.reason ?? rule, 'certificate'),
       )
     const isSilent = ({ rule, values }: SentProblem): boolean =>
       hasTrait(values?.reason ?? rule, 'no connection') && values?.isConnected !== true
-    const isOfVipOwner = ({ state, about, values }: SentProblem): boolean =>
+    const isFailureOnVipOwner = ({ state, about, values }: SentProblem): boolean =>
       state === 'CRITICAL' && values?.role === 'holder' && about?.services?.includes(service) === true
     const isBroken: boolean = reports.some(
-      report => report.host === holder?.host && report.problems.some(isOfVipOwner),
+      report => report.host === holder?.host && report.problems.some(isFailureOnVipOwner),
     )
-    const empty = (proxy?.pools ?? []).filter(pool => hasServer(pool) === 'no')
+    const emptyPools = (proxy?.pools ?? []).filter(pool => hasServer(pool) === 'no')
     const asksStandbys: boolean =
       holder !== undefined && site.services[toSiteKey(service)]?.['ask-real-servers'] !== false
     return {
@@ -97,9 +98,12 @@ export function listWebPorts(gathered: UntimedSnapshot, plan: ClusterPlan, site:
       namePatterns: proxy?.namePatterns ?? [],
       isCertain: holder !== undefined && proxy === findProxy(holder, service) && !proxy?.isEdited,
       isDown:
-        ofVip.some(each => proxy === undefined || isSilent(each)) ||
-        (isBroken && (!calls.has(service) || ofVip.length > 0)),
-      lostPools: new Set([...namesOf(empty), ...(ofVip.length > 0 ? listAskedPool(websites, usual) : [])]),
+        requestFailures.some(each => proxy === undefined || isSilent(each)) ||
+        (isBroken && (!calls.has(service) || requestFailures.length > 0)),
+      lostPools: new Set([
+        ...namesOf(emptyPools),
+        ...(requestFailures.length > 0 ? listAskedPool(websites, usual) : []),
+      ]),
       standbys: asksStandbys ? others.flatMap(other => describeStandby(other, service, gathered, plan)) : [],
     }
   })
@@ -132,6 +136,7 @@ function listMissing(
     .filter(({ names }) => names.length > 0)
 }
 
+/** Describes the test request of a service. A call with a `mode`, such as tcp or dns, does not use HTTP. */
 function readUsual(call: CheckCall | undefined): UsualRequest | undefined {
   if (call === undefined || call.mode !== undefined) return undefined
   const { hostname, url = '/', ssl } = call.options
@@ -151,11 +156,13 @@ export function findWebsite(websites: readonly OfferedWebsite[], name: string): 
   )
 }
 
+/** Returns the pool of the first route that matches the path, or else that of the last route without a path. */
 export function findPool({ routes }: OfferedWebsite, path: string): string | undefined {
   const ofPath = routes.find(route => route.path !== undefined && path.startsWith(route.path))
   return (ofPath ?? routes.findLast(route => route.path === undefined))?.pool
 }
 
+/** Returns the pool that the test request of the service reaches, if that is known. */
 function listAskedPool(websites: readonly OfferedWebsite[], usual: UsualRequest | undefined): string[] {
   const website: OfferedWebsite | undefined =
     findWebsite(websites, usual?.name ?? '') ??

@@ -50,6 +50,7 @@ const budget = { ofPort: 16, ofAll: 48 }
 
 type Answers = Map<string, WebsiteAnswer>
 
+/** Returns each planned request with its latest response, from this run or an earlier one. undefined if there is no website. */
 export async function askWebsites(
   gathered: UntimedSnapshot,
   plan: ClusterPlan,
@@ -77,8 +78,10 @@ export async function askWebsites(
       .map(([key, answer]) => [key, acceptCertificate(answer, confirmed)]),
   )
   // A website that has worked is still tested while any director has it.
-  const lost: PlannedVisit[] = missing.filter(({ visit }) => answers.get(identifyVisit(visit))?.isProven)
-  const planned: PlannedVisit[] = [...offered, ...lost].slice(0, clusterLimits.visits)
+  const provenElsewhere: PlannedVisit[] = missing.filter(
+    ({ visit }) => answers.get(identifyVisit(visit))?.isProven,
+  )
+  const planned: PlannedVisit[] = [...offered, ...provenElsewhere].slice(0, clusterLimits.visits)
   const began: number = deadline.today()
   const failed: Unreached[] = await sendDue(planned, answers, context)
   if (answers.values().some(({ time }) => time >= began))
@@ -128,7 +131,7 @@ async function sendDue(
     const sent = await sendVisit(visit, context)
     if (sent.ok) answers.set(identifyVisit(visit.visit), joinAnswers(visit, sent.value))
     else unreached.set(`${service} ${standby}`, { service, standby, reason: sent.text })
-    // The website has answered, so an earlier failure no longer holds.
+    // `over-limit`: the response has exceeded a limit of this check. The website has answered, so an earlier failure is over.
     if (!sent.ok && sent.kind === 'over-limit') answers.delete(identifyVisit(visit.visit))
     return sent.ok && !isBad(addAnswer(visit, answers))
   }
@@ -137,12 +140,16 @@ async function sendDue(
     const first: PlannedVisit[] = bad.splice(0, size)
     const others: PlannedVisit[] = good.slice(0, Math.max(size - first.length, size / 2))
     let areGood: boolean[] = (await runInTurns([...first, ...others], send)).slice(0, first.length)
-    // The alarm about many websites must end when their fault does.
+    // While the failed websites recover, continue beyond the budget: an alarm about many must end when their fault does.
     while (bad.length > 0 && areGood.every(Boolean)) areGood = await runInTurns(bad.splice(0, size), send)
   })
   return [...unreached.values()]
 }
 
+/**
+ * True if a request must be sent in this run. `isRepeated`: a monitoring system runs the check, so a recent response will do.
+ * `generation` changes with each failover and each reload of the proxy.
+ */
 function isDue(visit: WebsiteRequest, now: number, isRepeated: boolean): boolean {
   const { answer, kind, path, generation } = visit
   if (answer === undefined || kind === 'listed' || !isRepeated || answer.generation !== generation)
@@ -152,8 +159,8 @@ function isDue(visit: WebsiteRequest, now: number, isRepeated: boolean): boolean
 }
 
 /**
- * Suspends a refused request for an hour, because it may get the monitoring host banned.
- * Only a TLS handshake that has worked is repeated.
+ * Suspends a request for an hour after a 4xx or an unproven failure, because it may get the monitoring host banned.
+ * Meanwhile, only the TLS handshake is repeated (`url: undefined`), if that has worked or the certificate has a problem.
  */
 function spareRefused(planned: PlannedVisit, now: number): PlannedVisit | [] {
   const { visit, usesTls } = planned
@@ -167,6 +174,7 @@ function spareRefused(planned: PlannedVisit, now: number): PlannedVisit | [] {
   return usesTls && isNeeded ? { ...planned, url: undefined } : []
 }
 
+/** Merges a new response with the earlier one. If only the handshake was repeated, the earlier status stays. */
 function joinAnswers({ visit, url }: PlannedVisit, sent: WebsiteAnswer): WebsiteAnswer {
   const { path, generation, answer: earlier } = visit
   const { status = 0, time, certificate } = sent
@@ -192,13 +200,10 @@ function joinAnswers({ visit, url }: PlannedVisit, sent: WebsiteAnswer): Website
   }
 }
 
-/**
- * The timeout for a response in seconds, as in check_vip_service.
- * The name of a website only goes into SNI and the Host header. The request goes to the address of a VIP or a director.
- */
-const maxWait: number = 10
+/** The timeout for a response, as in check_vip_service. */
+const maxWaitSeconds: number = 10
 /** Seconds that the rest of the run needs. */
-const redundancy: number = 4
+const reservedSeconds: number = 4
 /** Milliseconds for a connection. The kernel repeats a lost SYN after one second. */
 const connectMs: number = 1_300
 /** How often a failing request is sent. A pool with one broken server fails now and then, so only an error that repeats counts. */
@@ -226,12 +231,13 @@ async function sendVisit(planned: PlannedVisit, context: Context): Promise<Outco
   }
 }
 
+/** Sends one request, to the address of a VIP or a director. The name of the website only goes into SNI and the Host header. */
 async function sendOnce(
   planned: PlannedVisit,
   { probes, deadline }: Context,
 ): Promise<Outcome<WebsiteAnswer>> {
   const { visit, address, url, usesTls, usesProxyHeader } = planned
-  const seconds: number = Math.min(maxWait, secondsLeft(deadline) - redundancy)
+  const seconds: number = Math.min(maxWaitSeconds, secondsLeft(deadline) - reservedSeconds)
   if (seconds < 1) return noTime
   const signal: AbortableSignal = AbortableSignal.within(seconds * 1000 + 100, deadline.signal)
   const timer = limitWaiting(connectMs, () => signal.abort())
@@ -248,7 +254,7 @@ async function sendOnce(
     ['Host', formatEndpoint(visit.name, undefined)],
     ['User-Agent', 'check_lvs_cluster (nagios-plugins-lvs)'],
   ] as const
-  // A proxy logs a client that leaves early. But another path may lead to an endless stream.
+  // Read the body of `/`, because a proxy logs a client that leaves early. Another path may lead to an endless stream.
   const readBody: boolean = url === '/'
   const reply: Outcome<{ connection: ConnectionFacts } & Head> =
     url === undefined
@@ -266,7 +272,7 @@ async function sendOnce(
   if (reply.ok) return success({ ...common, status: reply.value.status })
   if (reply.kind === 'over-limit') return { ...reply, text: `${visit.name}: ${reply.text}` }
   if (connection === undefined) return reply.kind === 'timeout' ? failure('timeout', 'no connection') : reply
-  if (reply.kind === 'timeout' && seconds < maxWait) return noTime
+  if (reply.kind === 'timeout' && seconds < maxWaitSeconds) return noTime
   return success({ ...common, failure: shorten(clean(reply.text), 200) })
 }
 
@@ -287,7 +293,7 @@ function describeCertificate(tls: TlsFacts, name: string): WebsiteAnswer['certif
   const [start, end] = [Date.parse(tls.validFrom), Date.parse(validTo)]
   if (!Number.isFinite(start + end)) return undefined
   const names: string[] = (tls.names.length > 0 ? tls.names : [tls.subject]).map(each => each.toLowerCase())
-  // The list ends after 50 names.
+  // `tls.names` is cut off after 50 names, so a full list may lack this one.
   const isOwn: boolean =
     names.length >= 50 || names.includes(name) || names.includes(name.replace(/^[^.]*/, '*'))
   return {

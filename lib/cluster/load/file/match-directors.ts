@@ -1,4 +1,4 @@
-/** Joins the directors on the command line with those of a site file for the six checks, so that the first command works again. */
+/** Joins the directors on the command line with the entries of a site file. Only the classic mode (six checks) allows both. */
 
 import { listPathParts } from '@lvs/objects/plan'
 import type { SiteDirector } from '@lvs/objects/site'
@@ -9,33 +9,34 @@ export interface MatchedDirectors<Word> {
 }
 
 /**
- * Gives each director of the command line the settings of its entry. Copies are the whole cluster, so an entry without a
- * copy is skipped. Hosts are added to those of the site file.
+ * Gives each director of the command line (a word) the settings of its entry in the site file.
+ * If each word names a copy of keepalived.conf (`config`), the words are the whole cluster, and other entries only get a note.
+ * Otherwise the other entries are directors too.
  */
 export function matchDirectors<Word extends { readonly director: SiteDirector }>(
   words: readonly Word[],
   entries: readonly SiteDirector[],
 ): MatchedDirectors<Word | { readonly director: SiteDirector }> {
-  const free = new Set(entries)
+  const unmatched = new Set(entries)
   const found = new Map<Word, SiteDirector>()
   const match = (word: Word, entry: SiteDirector | undefined): void => {
-    if (entry !== undefined && free.delete(entry)) found.set(word, entry)
+    if (entry !== undefined && unmatched.delete(entry)) found.set(word, entry)
   }
-  for (const word of words) match(word, findEntry(word.director, [...free]))
+  for (const word of words) match(word, findEntry(word.director, [...unmatched]))
   const unnamed: Word[] = words.filter(
     word => !found.has(word) && word.director.config && !word.director.name,
   )
   const notes: string[] = []
-  // The user has renamed them in the site file.
-  if (unnamed.length === free.size)
+  // If as many copies as entries are left, the user has probably renamed the directors. They are matched in their order.
+  if (unnamed.length === unmatched.size)
     for (const word of unnamed) {
-      const [entry = {}] = free
+      const [entry = {}] = unmatched
       match(word, entry)
       const [name, file] = [entry.name ?? entry.address, word.director.config]
       notes.push(`${file} counts as the copy of ${name}. To confirm that, write ${name}=${file}`)
     }
   const hasCopies: boolean = words.every(({ director }) => director.config !== undefined)
-  const others: SiteDirector[] = [...free]
+  const others: SiteDirector[] = [...unmatched]
   if (hasCopies)
     for (const { name, address } of others)
       notes.push(
@@ -46,6 +47,7 @@ export function matchDirectors<Word extends { readonly director: SiteDirector }>
   return { directors: [...joined, ...added], notes }
 }
 
+/** Finds the entry with the name or address of a word. Without a name, a part of the path of its copy counts too. */
 function findEntry(word: SiteDirector, entries: readonly SiteDirector[]): SiteDirector | undefined {
   const names: (string | undefined)[] =
     word.name === undefined ? [word.address, ...listPathParts(word)] : [word.name, word.address]

@@ -34,16 +34,18 @@ import { readSiteForChecks } from './read-site.ts'
 import { siteDirectory } from './site-directory.ts'
 import { addSiteOptions } from './site-options.ts'
 
-const siteLimit = 4_000_000
+const maxSiteBytes = 4_000_000
 
 /** A cluster as the user has named it, before any director is queried. */
 interface NamedCluster<Options> {
   readonly site: Site
   /** The options of the command line, together with those of the site file. */
   readonly options: Options
+  /** The directors, each with its copy of keepalived.conf if it has one. */
   readonly named: readonly DirectorSource[]
 }
 
+/** A director. `typed` has the user and the port, if the command line names it as a host. */
 interface TypedDirector {
   readonly director: SiteDirector
   readonly typed?: TypedHost
@@ -86,7 +88,7 @@ export function addTransport(site: Site, options: Pick<DirectorsOptions, 'ssh' |
 
 /** Reads and validates a site file. Throws a `UserError` if it is unreadable or invalid. */
 export async function readSiteFile(path: string, probes: Probes): Promise<Site> {
-  const content = await probes.readFile(path, siteLimit)
+  const content = await probes.readFile(path, maxSiteBytes)
   if (!content.ok) {
     const other = content.kind === 'missing' ? await suggestSiteFile(path, probes) : undefined
     throw new UserError(content.text, other ?? content.hint)
@@ -109,6 +111,7 @@ export async function suggestSiteFile(name: string, probes: Probes): Promise<Hin
   return (await isFile(path, probes)) ? [fix(`For this cluster, use --site ${quoteWord(path)}`)] : undefined
 }
 
+/** Lists the directors of the command line, or else those of the site file. Only the classic mode may have both. */
 async function listDirectors(
   { directors }: Site,
   { config, 'config-id': ids, 'skip-copy': skipped }: DirectorsOptions,
@@ -167,6 +170,7 @@ async function readWord(word: string, probes: Probes): Promise<TypedDirector> {
   if (typed !== undefined) {
     const { host } = typed
     if (copy.name !== undefined) return { director: { name: copy.name, address: host }, typed }
+    // The host is also the name of the director, if it can be one.
     return { director: /^[A-Za-z0-9][^%]{0,63}$/.test(host) ? { name: host } : { address: host }, typed }
   }
   const advice: string | undefined = adviseWord(word)
@@ -205,12 +209,12 @@ function addLogins(site: Site, words: readonly TypedDirector[]): Site {
   const agent = site[site.transport]
   const [first, second] = new Set(hosts.map(({ port }) => port))
   const isCommon: boolean = second === undefined && hosts.every(({ port }) => port !== undefined)
-  const own = words.flatMap(({ director, typed }) =>
+  const ownPorts = words.flatMap(({ director, typed }) =>
     typed?.port === undefined ? [] : [[objectName(director.name ?? typed.host), typed.port]],
   )
-  const ports = { ...agent.ports, ...Object.fromEntries(own) }
+  const ports = { ...agent.ports, ...Object.fromEntries(ownPorts) }
   const withPorts: Site =
-    own.length === 0
+    ownPorts.length === 0
       ? site
       : { ...site, [site.transport]: { ...agent, ports, ...(isCommon && { port: first }) } }
   return { ...withPorts, ssh: { ...withPorts.ssh, user } }

@@ -32,6 +32,7 @@ export async function readCopy(
   if (!read.ok) return read
   const { model, parsed } = read.value
   const ids = uniq([...parsed.conditions.keys()].map(key => key.replace(/^@\^?/, '')))
+  // The file has lines with @ID or @^ID, but no id was given: infer one, and read the file again.
   if (given === undefined && ids.length > 0) {
     const id = concludeId(director, ids, files.value.configId)
     return readCopy(path, { ...director, 'config-id': id }, probes, deadline)
@@ -51,7 +52,7 @@ export async function findOutdated(
   if (copy === undefined || description === undefined) return undefined
   const { model, configId = description.hostName.split('.', 1)[0] } = description
   if (findDifference(copy.model, model) === undefined) return undefined
-  // Another id or version of keepalived may find something else in the same file.
+  // Read the copy again with the id and the keepalived version of the director, which may explain the difference.
   const read = await readModel(copy.path, configId, probes, deadline, model.global.version)
   return findDifference(read.ok ? read.value : copy.model, model)
 }

@@ -10,7 +10,7 @@ import { type CollectionOption, clusterOptions, collectionOptions } from '../opt
 const table = { ...commonOptions, ...clusterOptions }
 
 /** Parses each option of `collectionOptions` that the site file has, to its value or its error. */
-function parseShared(
+function parseCollectionOptions(
   site: Site,
 ): { readonly name: CollectionOption; readonly parsed: Parsed<typeof table> }[] {
   const written = dropSwitchedOff(site.options.check_lvs_cluster)
@@ -26,9 +26,13 @@ function parseShared(
   })
 }
 
-/** Adds the valid options that the site file has for check_lvs_cluster, so that a call by hand does what the generated services do. */
+/**
+ * Adds the valid options that the site file has for check_lvs_cluster, so that a call by hand does what the generated services
+ * do.
+ * An option of the command line wins, unless it has its default value.
+ */
 export function addSiteOptions<Given extends object>(given: Given, site: Site): Given {
-  const found = parseShared(site)
+  const found = parseCollectionOptions(site)
   if (found.length === 0) return given
   const defaults = defaultsOf(table)
   const own = { ...defaults, ...given }
@@ -40,12 +44,14 @@ export function addSiteOptions<Given extends object>(given: Given, site: Site): 
 
 /** Notes about the options that addSiteOptions() skips. */
 export function describeSkippedOptions(site: Site): string[] {
-  return parseShared(site).flatMap(({ parsed }) =>
+  return parseCollectionOptions(site).flatMap(({ parsed }) =>
     parsed.ok ? [] : `the checks ignore this setting: options: check_lvs_cluster: ${parsed.problem}`,
   )
 }
 
-/** True if a service has a threshold for its response time. Starting a program while it responds would distort this time. */
+/**
+ * True if a service has a threshold for its response time. Starting a process during its test request would distort that time.
+ */
 export function hasTimedService({ services, options }: Site): boolean {
   const all = [options.check_vip_service, ...Object.values(services).map(each => each.options)]
   return all.some(each => each?.warning !== undefined || each?.critical !== undefined)

@@ -3,6 +3,7 @@ import { idleOnMetrics } from '@lvs/plugin/runner'
 import { directorsOptions, validateSshOptions } from './directors-options.ts'
 import { clusterOptions, namesCluster, skippingIdle, transportIdle } from './options.ts'
 
+/** The options of check_lvs_failover. Most are those of check_lvs_cluster. */
 export const failoverOptions = {
   ...directorsOptions,
   preference: { ...clusterOptions.preference, since: undefined, main: true },
@@ -20,6 +21,7 @@ export const failoverOptions = {
 
 export type FailoverOptions = Given<typeof failoverOptions>
 
+/** The options that have no effect in some calls. The output then has a note. */
 export const failoverIdle: readonly IneffectiveOptions<FailoverOptions>[] = [
   transportIdle,
   skippingIdle,

@@ -1,3 +1,5 @@
+/** The option tables of check_lvs_cluster and `lvs-checks status`, and the rules for combining the options. */
+
 import { leaderScriptOption } from '@lvs/checks/options'
 import {
   choice,
@@ -178,10 +180,12 @@ export const skippingIdle: IneffectiveOptions<DirectorsOptions> = {
   applies: ({ site, config }) => site === undefined && !config.some(word => siteEnding.test(word)),
 }
 
+/** True for plain output: without -v, and not JSON. */
 export function isBrief({ verbose, output }: ClusterOptions): boolean {
   return verbose === 0 && output !== 'json'
 }
 
+/** The options that have no effect in some calls. The output then notes "--OPTION has no effect", followed by `when`. */
 export const clusterIdle: readonly IneffectiveOptions<ClusterOptions>[] = [
   {
     options: [
@@ -272,12 +276,13 @@ export function validateCluster(options: ClusterOptions): string | undefined {
   if (options.certificates === 'only' && other) return `use only one of --certificates only and --${other}`
   if (namesCluster(options))
     return options.agent ? '--agent only checks this host: remove the files' : undefined
-  const needy = (['ssh', 'configuration', 'standby', 'certificates', 'generated'] as const).find(
+  const needsCluster = (['ssh', 'configuration', 'standby', 'certificates', 'generated'] as const).find(
     name => options[name],
   )
-  return needy && `--${needy} requires --site FILE, or the names of the directors`
+  return needsCluster && `--${needsCluster} requires --site FILE, or the names of the directors`
 }
 
+/** The options of `lvs-checks status`. */
 export const statusOptions = {
   ...directorsOptions,
   planned: clusterOptions.planned,
@@ -340,7 +345,7 @@ export const statusOptions = {
 export type StatusOptions = OptionValues<typeof statusOptions>
 
 /**
- * The options that decide which hosts and checks are queried, and how.
+ * The options that decide which hosts and checks are queried, and how. A call by hand takes these from the site file too.
  * The others only have an effect on the process of a generated service.
  */
 export const collectionOptions = [

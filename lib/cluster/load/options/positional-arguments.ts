@@ -8,8 +8,8 @@ export const siteEnding: RegExp = /\.ya?ml$/
 const sampleSize: number = 65_536
 
 /**
- * Splits `lvs1,lvs2`, and adds the options that `shop.yaml` and `ssh://lvs1` imply.
- * The name of an existing file is never split.
+ * Expands the arguments without an option, which are in `config`: splits `lvs1,lvs2`, turns `shop.yaml` into --site, and lets
+ * `ssh://lvs1` imply --ssh. The name of an existing file is never split.
  */
 export async function expandWords<Given extends NamingOptions>(given: Given, probes: Probes): Promise<Given> {
   const config: string[] = []

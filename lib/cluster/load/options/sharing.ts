@@ -23,7 +23,7 @@ const sharing: OptionValueType<Sharing> = {
       /^(\d{1,7})(?:,(new)|,(HARD|SOFT),(\w+))?$/.exec(text) ?? []
     const state = parseState(word)
     if (seconds === undefined || state === undefined) return undefined
-    // A retry must confirm a problem.
+    // A SOFT problem means that this run is a retry. It must confirm the problem with a new snapshot.
     return { seconds: Number(seconds), isNew: always !== undefined || (type === 'SOFT' && state !== 'OK') }
   },
 }

@@ -12,6 +12,7 @@ export interface TypedTimeSpan {
 /** A parsed time: returns the latest matching span that is not after `now`. With a date, it may lie in the future. */
 export type TimeResolver = (now: number) => TypedTimeSpan
 
+/** The value of `--at`. `advise` explains why an ambiguous time is refused. */
 export const moment: OptionValueType<TimeResolver> = {
   placeholder: 'TIME',
   expected: "a time such as 03:12, '20 min ago', 'yesterday 23:50' or '2026-12-28 23:50'",
@@ -91,6 +92,7 @@ export function joinMoment(words: readonly string[], name: string = '--at'): rea
   const option = words.findIndex(word => word === name || word.startsWith(`${name}=`))
   if (option < 0) return words
   const at = words[option] === name ? option + 1 : option
+  // The longest time wins. A time has at most 7 words.
   for (const length of [7, 6, 5, 4, 3, 2]) {
     const joined = words.slice(at, at + length).join(' ')
     const text: string = joined.replace(`${name}=`, '')
@@ -166,6 +168,7 @@ function listDays(text: string): PastedTime['day'][] {
       month: months.indexOf(month) + 1 || Number(month),
       date: Number(date),
     }
+    // 2000 is a leap year, so 29 February passes without a year.
     return findMidnight(day, day.year ?? 2000) === undefined ? [] : day
   })
   return found[0]?.month === found[1]?.month ? found.slice(0, 1) : found
@@ -182,6 +185,7 @@ function findMidnight({ month, date }: CalendarDay, year: number): number | unde
  * NaN unless the zone has one meaning, or one that this host has in winter or in summer.
  */
 function findOffset(zone: string): number {
+  // The offsets of this host in January and in July.
   const local: number[] = [0, 6].map(month => -new Date(2026, month).getTimezoneOffset())
   const [only, other] = readZone(zone.toUpperCase(), local)
   return other === undefined ? Number(only) * 60_000 : NaN

@@ -16,7 +16,7 @@ export interface Subjects<Service> {
 
 type AskedEndpoint = Pick<Report, 'host' | 'port' | 'protocol'>
 
-/** Finds the parts of a cluster by their addresses. */
+/** Finds the real servers, VIPs and services of a cluster by the addresses, ports and keys that the checks report. */
 export class AddressIndex<Service extends VirtualService = VirtualService> {
   readonly #names: ReadonlyMap<string, string>
   readonly #vips: ReadonlySet<string>
@@ -26,7 +26,7 @@ export class AddressIndex<Service extends VirtualService = VirtualService> {
 
   constructor(layout: Omit<Layout, 'services'> & { readonly services: readonly Service[] }) {
     const { directors, realServers, vips, services } = layout
-    // Directors may be real servers. A service may name only the one that has its VIP.
+    // If a service uses one director as a real server, all directors count as such: it may name only the one with its VIP.
     const used = new Set(services.flatMap(({ servers }) => addressesOf(servers)))
     const areServers = directors.some(({ addresses }) => addresses.some(address => used.has(address)))
     const hosts = [...(areServers ? directors : []), ...realServers]
@@ -34,11 +34,11 @@ export class AddressIndex<Service extends VirtualService = VirtualService> {
     this.#vips = new Set(vips)
     for (const service of services) {
       const { key } = service
-      const usual = keyForClients(service)
-      const suffix = /^(?:UDP|SCTP) /.test(usual) ? `/${usual.split(' ', 1)[0]?.toLowerCase()}` : ''
+      const clientKey = keyForClients(service)
+      const suffix = /^(?:UDP|SCTP) /.test(clientKey) ? `/${clientKey.split(' ', 1)[0]?.toLowerCase()}` : ''
       for (const server of service.servers)
         this.#served.getOrInsert(`${this.nameOf(server.address)} ${server.port}${suffix}`, []).push(service)
-      for (const each of new Set([key, usual])) this.#services.getOrInsert(each, []).push(service)
+      for (const each of new Set([key, clientKey])) this.#services.getOrInsert(each, []).push(service)
     }
   }
 
@@ -75,6 +75,7 @@ export class AddressIndex<Service extends VirtualService = VirtualService> {
     return this.findServices(`${protocol ?? 'TCP'} ${formatEndpoint(host, port)}`)[0]
   }
 
+  /** Returns the parts of the cluster that a problem of this report is about. A report about a VIP concerns only that VIP. */
   findSubjects(report: AskedEndpoint, about: ProblemSubjects): Subjects<Service> {
     const named = {
       servers: setOf(about.backEnds ?? about.realServers?.map(address => this.nameOf(address))),
@@ -90,7 +91,7 @@ export class AddressIndex<Service extends VirtualService = VirtualService> {
       }
     const services = about.services?.flatMap(key => this.findServices(key))
     const vips = setOf(about.vips) ?? setOf(services?.flatMap(({ vip }) => vip ?? []))
-    // A service that the cluster does not have concerns none of its services.
+    // If the problem only names unknown services, the set is empty: it concerns none, while undefined would concern all.
     return { ...named, vips, services: about.services?.length ? new Set(services) : undefined }
   }
 }

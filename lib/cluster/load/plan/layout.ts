@@ -38,9 +38,9 @@ export function listServices(
 
 function listServers(
   { realServers, sorryServer: sorry }: DescribedVirtualServer,
-  usual: number,
+  servicePort: number,
 ): ConfiguredServer[] {
-  const servers = realServers.map(({ address, port = usual, method, weight }) => ({
+  const servers = realServers.map(({ address, port = servicePort, method, weight }) => ({
     address,
     port,
     method,
@@ -49,7 +49,7 @@ function listServers(
   if (sorry === undefined) return servers
   return [
     ...servers,
-    { address: sorry.address, port: sorry.port ?? usual, method: sorry.method, isSorry: true },
+    { address: sorry.address, port: sorry.port ?? servicePort, method: sorry.method, isSorry: true },
   ]
 }
 

@@ -58,7 +58,7 @@ function mayServeClients(port: number): boolean {
 
 /**
  * Lists the services that certainly belong to a VIP, each as `192.0.2.10:80`: a program listens on the VIP, and on no other
- * single address. Name servers, and programs that listen on each address, open their sockets when the VIP arrives.
+ * single address. A name server (port 53) or a program that binds each address opens a socket on any VIP, so that proves nothing.
  * The ports in `proxied` also count for a socket on all addresses, because a proxy leads them to backends.
  */
 export function listBoundServices(

@@ -28,8 +28,8 @@ import type { ClusterHost, ClusterPlan, DirectRequest } from './cluster-plan.ts'
 import { listBoundServices } from './listeners.ts'
 
 /**
- * Adds the checks of local services to the hosts of the directors.
- * A director is its own real server for each service without a virtual server.
+ * Adds `local` to the hosts of the directors: the check of the services that they serve themselves, and the test requests.
+ * `local` are the services without a virtual server, and `balanced` those with one.
  */
 export function addLocalCalls(
   hosts: readonly ClusterHost[],
@@ -37,21 +37,21 @@ export function addLocalCalls(
   { local, balanced }: Readonly<Record<'local' | 'balanced', readonly ConfiguredService[]>>,
   site: Site,
 ): ClusterHost[] {
-  // A firewall mark, or a virtual server with port 0, may take the packets of any port.
-  const wide = balanced.flatMap(({ key, service }) =>
+  // A firewall mark, or a virtual server with port 0, may take the packets of any port. undefined: its VIP is unknown.
+  const allPortVips = balanced.flatMap(({ key, service }) =>
     service.kind === 'fwmark' ? [site.services[key]?.address] : service.port === 0 ? [service.address] : [],
   )
   const checked = local.flatMap(service => {
     const [given, endpoint] = [site.services[service.key], endpointOf(service)]
     if (endpoint === undefined || given?.check === 'none') return []
-    if (wide.some(vip => vip === undefined || vip === endpoint.vip)) return []
+    if (allPortVips.some(vip => vip === undefined || vip === endpoint.vip)) return []
     const call = callService(service, endpoint, given, site.options.check_vip_service)
-    // Silence would not show whether a standby is ready.
+    // A datagram that needs no reply would not show whether a standby is ready.
     const isAsked = given?.['ask-real-servers'] !== false && call?.options['no-reply-needed'] === undefined
     return { ...endpoint, key: service.key, call: isAsked ? call : undefined }
   })
   const vipsBy = new Map(directors.map(director => [director, new Set(listOwnVips(director))]))
-  // Of three directors, only two may share a VIP.
+  // A VIP may belong to only two of three directors. One that no director has may be on any.
   const mayHold = (director: NamedDirector, vip: string): boolean =>
     vipsBy.get(director)?.has(vip) === true ||
     director.model.instances.length === 0 ||
@@ -81,14 +81,14 @@ export function narrowToStandbys(plan: ClusterPlan): ClusterPlan {
 }
 
 /**
- * Lists for each director the services that the present sockets of all directors show.
- * Until a director responds, its last known sockets count.
+ * Lists for each director the services on its VIPs, as the listening sockets of all directors show them.
+ * A description from an earlier run (`age`) only counts while its director may still respond (`isAwaited`).
  */
 export function listBoundPorts(sources: readonly DirectorSource[]): string[][] {
   const listeners = sources.flatMap(
     ({ description, age, isAwaited }) => ((age === undefined || isAwaited) && description?.listening) || [],
   )
-  // Beside IPVS, a program on each address is not meant for the VIPs.
+  // On a director with virtual servers, a proxy that listens on all addresses is not meant for the VIPs.
   const proxied = sources.flatMap(
     ({ model, description }) => (model.virtualServers.length === 0 && description?.proxied) || [],
   )
@@ -104,6 +104,7 @@ export function addBoundServices(
   const balanced = listVirtualServices(nameDirectors(sources))
   const bound = listBoundPorts(sources)
   const hosts = plan.hosts.map((host, at) => {
+    // The hosts of a plan begin with the directors, in the order of `sources`.
     const source = sources[at]
     const keys = (bound[at] ?? []).filter(key => balanced.every(service => service.key !== key))
     if (source === undefined || keys.length === 0) return host
@@ -132,6 +133,7 @@ function callLocalServices(
   return withFirewall({ check, options }, site)
 }
 
+/** Plans the test request of a VIP for one director: to its own `address`, and for its agent to its loopback. */
 function planRequest(call: CheckCall, vip: string, address: string): DirectRequest {
   const onDirector = redirect(call, vip, familyOf(vip) === 4 ? '127.0.0.1' : '::1')
   return {

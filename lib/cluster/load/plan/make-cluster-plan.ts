@@ -27,8 +27,10 @@ import type {
 import { addLocalCalls } from './local-calls.ts'
 
 /**
- * Decides what the cluster tool monitors. The other parameters are those of makePlan().
+ * Decides what the cluster tool monitors: the single checks of makePlan(), and the services for the whole cluster.
  * @param files the options with which check_lvs_cluster finds the cluster; without them, it gets no service
+ * @param earlier the names of the hosts of an earlier plan, which stay the same
+ * @param isForRun true if the plan is run at once, and not written to files. The real servers may then be planned on demand
  * @throws UserError
  */
 export function makeClusterPlan(
@@ -41,6 +43,7 @@ export function makeClusterPlan(
   const plan: Plan = makePlan(sources, site, earlier, isForRun)
   const { directors } = plan
   const related = plan.hosts.map((host, at): ClusterHost => {
+    // The hosts of a plan begin with the directors, in the same order.
     const director = directors[at]
     if (director !== undefined) return { ...host, description: callOfDescription(director.given, site) }
     return host.kind === 'VIP' ? { ...host, parents: namesOf(directors) } : host
@@ -60,13 +63,14 @@ export function makeClusterPlan(
   }
 }
 
+/** Plans the service Cluster. The other services for the whole cluster are derived from it. */
 function planWhole(options: CheckCall['options'], hosts: readonly PlanHost[], site: Site): PlanService {
   const host: string = nameClusterHost(hosts, site)
   const call = { check: 'check_lvs_cluster', options }
   return completeService({ host, name: 'Cluster', groups: [], call }, site)
 }
 
-const names = { clients: 'Clients', redundancy: 'Redundancy' } as const
+const serviceNames = { clients: 'Clients', redundancy: 'Redundancy' } as const
 
 /** Plans the services that notify about the whole cluster and about certificates. `services` are those of the single checks. */
 function planAlarms(
@@ -96,13 +100,13 @@ function planQuestions(whole: PlanService, options: CheckCall['options'], site: 
       call: { check: 'check_lvs_cluster', options: { ...own, about } },
     })
     const numbered = Array.from({ length: alarmCount - 1 }, (_, at) =>
-      make(`${names[about]} ${at + 2}`, { alarm: `${at + 2}` }),
+      make(`${serviceNames[about]} ${at + 2}`, { alarm: `${at + 2}` }),
     )
-    // The main service has confirmed what a numbered one reports.
+    // A numbered service (Clients 2) only reports what the main one has confirmed, so it runs often and needs no retry.
     const often = Math.min(check.interval, check.retry)
     return {
       services: [
-        { ...make(names[about], options), ...check },
+        { ...make(serviceNames[about], options), ...check },
         ...numbered.map(each => ({ ...each, interval: often, retry: often, attempts: 1 })),
       ],
       contacts,
@@ -156,7 +160,7 @@ function planFailover(
     groups: [],
     call: { check: 'check_lvs_failover', options: { ...files, ...(timeout !== undefined && { timeout }) } },
     interval: check.interval * slowdown,
-    // It must outlast a failover or a reload.
+    // The retries must outlast a failover or a reload.
     retry: Math.max(check.interval, check.retry),
   }
 }

@@ -1,4 +1,8 @@
-/** Selects the virtual servers that belong to the cluster, from all that a director has seen in its IPVS table. */
+/**
+ * Selects which virtual servers from outside keepalived.conf (`otherServers`) belong to the cluster.
+ * A director finds them in a rules file of ipvsadm or in its IPVS table, and also reports those that have left the table
+ * (`gone`).
+ */
 
 import { isSelected, serviceFilter } from '@lvs/checks/options'
 import { formatService, parseAddress } from '@lvs/host/addresses'
@@ -7,8 +11,8 @@ import { dropSwitchedOff, valuesOf } from '@lvs/objects/plan'
 import { type Site, toSiteKey } from '@lvs/objects/site'
 
 /**
- * Returns the models with the selected virtual servers, in the same order.
- * With `hasSiteFile`, the site file decides about all that has left the table. Otherwise that stays for an hour.
+ * Returns the models, in the same order, with only the selected `otherServers`. What the site file names always stays.
+ * Any other entry that has left the table is dropped: at once with a site file, and otherwise after an hour (`recently`).
  */
 export function selectOtherServers(
   models: readonly DescribedModel[],
@@ -17,9 +21,9 @@ export function selectOtherServers(
 ): DescribedModel[] {
   const all: OtherServer[] = models.flatMap(({ otherServers = [] }) => otherServers)
   if (all.length === 0) return [...models]
-  // A standby has no clients.
+  // A virtual server is in use if any director has seen a client of it. A standby sees none.
   const used = new Set(all.flatMap(block => (block.isUnused ? [] : keyOf(block))))
-  const named = new Set(
+  const namedServers = new Set(
     Object.values(site['real-servers'])
       .flat()
       .map(each => parseAddress(each)?.text),
@@ -36,10 +40,10 @@ export function selectOtherServers(
     const isIgnored: boolean = !servicesOf(block).every(each =>
       isSelected(each, { 'virtual-server': [], ignore }),
     )
-    // Beside a file, check_ipvs_drift reports an entry that nobody needs.
+    // If a file declares the virtual servers of this director, check_ipvs_drift reports an unused entry beside them.
     const isNeedless: boolean = isUnused && (hasFile || block.gone !== undefined)
     if (given === undefined && (isIgnored || isNeedless || !stays(block))) return []
-    const realServers = block.realServers.filter(server => stays(server) || named.has(server.address))
+    const realServers = block.realServers.filter(server => stays(server) || namedServers.has(server.address))
     return [{ ...block, isUnused: isUnused || undefined, realServers }]
   }
   return models.map(model => {

@@ -37,6 +37,9 @@ export function nameOf({ kind, name, address }: PlanHost): string {
   return kind === 'VIP' || name.endsWith(`-rs-${address}`) ? address : name
 }
 
+/**
+ * Builds the layout. The site file adds what keepalived.conf lacks: the VIP and port of a firewall mark, and floating addresses.
+ */
 export function describeCluster(plan: ClusterPlan, sources: readonly DirectorSource[], site: Site): Layout {
   const {
     director = [],
@@ -58,6 +61,7 @@ export function describeCluster(plan: ClusterPlan, sources: readonly DirectorSou
     realServers: realServers.map(host => ({
       name: nameOf(host),
       addresses: host.addresses,
+      // Only a real server behind NAT has the directors as its parents.
       isBehindNat: host.parents.length > 0 || undefined,
       ...(host.isRedundant && { isUnreachable: true as const }),
     })),
@@ -116,6 +120,7 @@ function addRequests(
   const described = new Map<DescribedVirtualServer, ReadonlyMap<string, readonly HealthCheck[]>>()
   return services.map(service => {
     const call = calls.get(keyForClients(service))
+    // Why a UDP service gets no test request.
     const unasked = plan.unasked[toSiteKey(service.key)]
     if (call === undefined) return unasked === undefined ? service : { ...service, unasked }
     const all = (blocks.get(service.key) ?? []).map(each => described.getOrInsertComputed(each, listChecks))
@@ -127,6 +132,7 @@ function addRequests(
     if (isDnsOrUdpCall(call)) return { ...service, servers, question: describeQuestion(call) }
     const sendsProxyHeader = Object.keys(proxyOptions).some(name => name in call.options) || undefined
     const page: PageRequest | undefined = describeCall(call)
+    // A service without a scheduler is a program on the directors.
     const request = service.scheduler === undefined ? undefined : page
     const lacksHostName = (page?.path === '/' && page.host === undefined) || undefined
     const onlyConnects = (call.mode === 'tcp' && !(call.options.expect ?? call.options.protocol)) || undefined
@@ -167,6 +173,7 @@ function describeCheck(checker: DescribedChecker): HealthCheck {
     hideInChecker(checker)
   const check = { type, address, port, timeout }
   if (subject === undefined || pageCount !== 1) return check
+  // A trailing `?` marks a request of which a possibly secret part was cut off.
   const path: string = subject.replace(/\?$/, '')
   const page = { isTls: type === 'SSL_GET', path, host: findHostName(virtualHost) }
   return { ...check, page, comparesPage }
