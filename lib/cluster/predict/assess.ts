@@ -49,7 +49,10 @@ import { judgePresent } from './present-problems.ts'
 import { judgeStandbyData } from './replicas.ts'
 import { judgeCutConnections } from './services/broken-connections.ts'
 
-/** Simulates events in VRRP and IPVS, and judges what clients get afterwards. */
+/**
+ * Simulates events in VRRP and IPVS, and judges what clients get afterwards.
+ * If chance decides which standby takes over, each possible winner is a variant. The concerns of all variants count.
+ */
 export function assess(
   cluster: Cluster,
   question: WhatIfQuestion,
@@ -75,25 +78,29 @@ export function assess(
       unseen: [...listScripts(vips, cluster, proven), ...ofReplicas.unseen],
     }
   })
-  const general = listGeneralDoubts(cluster)
-  const cut = judgeCutConnections(moves, cluster, isPlanned)
+  const generalDoubts = listGeneralDoubts(cluster)
+  const cutConnections = judgeCutConnections(moves, cluster, isPlanned)
   const cables = judgeCables(cluster, question, events, moves)
-  const own = [...variants.flatMap(({ concerns }) => concerns), ...cut.concerns, ...cables.concerns]
+  const own = [
+    ...variants.flatMap(({ concerns }) => concerns),
+    ...cutConnections.concerns,
+    ...cables.concerns,
+  ]
   const { services = [] } = variants.toSorted(orderBy(each => severity(stateOf(each))))[0] ?? {}
   // Without VRRP, a router chooses the next director, which may not know the open connections.
   const isLeaving: boolean = events.some(({ kind }) => kind === 'dies' || kind === 'stops')
-  const isRerouted: boolean = isLeaving && moves.length === 0 && general.length === 0
+  const isRerouted: boolean = isLeaving && moves.length === 0 && generalDoubts.length === 0
   const hasOthers: boolean = cluster.situation.directors.length > 1
   const prediction = makePrediction(question, {
     outcome: isRerouted && hasOthers ? 'the other directors get its clients' : describeMoves(moves),
-    // A wrong initial state would lead to false problems.
-    concerns: general.length > 0 ? general : variants.length > 1 ? keepDistinct(own) : own,
+    // A general doubt means that the initial state may be wrong. The other concerns could then be false, so it replaces them.
+    concerns: generalDoubts.length > 0 ? generalDoubts : variants.length > 1 ? keepDistinct(own) : own,
     precedents: variants.flatMap(({ proven }) => proven.map(({ text }) => text)),
     vips: moves,
     services,
-    broken: cluster.isFilesOnly || isRerouted ? undefined : countBroken([...services, cut]),
+    broken: cluster.isFilesOnly || isRerouted ? undefined : countBroken([...services, cutConnections]),
     notes: [
-      ...cut.notes,
+      ...cutConnections.notes,
       ...(isRerouted ? ['its open connections may break'] : []),
       ...(isPlanned && isLeaving ? describeDifferences(moves, cluster) : []),
     ],
@@ -131,12 +138,12 @@ function keepDistinct<Item>(items: readonly Item[]): Item[] {
 }
 
 /** Describes the moves, such as `192.0.2.10 moves to lvs2, and clients get no answer for up to 3.6 s`. */
-function describeMoves(courses: readonly VipFailoverResult[]): string {
-  const moved = courses.filter(course => hasMoved(course) && course.after.length > 0)
+function describeMoves(moves: readonly VipFailoverResult[]): string {
+  const moved = moves.filter(move => hasMoved(move) && move.after.length > 0)
   const parts = [...Map.groupBy(moved, result => nameVipOwners(result) ?? 'an unknown director')].map(
     ([holder, own]) => `${withVerb(own.flatMap(listNames), 'moves', 'move', 3)} to ${holder}`,
   )
-  const gap = formatLongestOutage(courses)
+  const gap = formatLongestOutage(moves)
   const start = parts.length === 0 ? 'no VIP moves' : parts.join(', ')
   return gap === undefined ? start : `${start}, and clients get no answer for up to ${gap}`
 }
@@ -164,16 +171,17 @@ export function addServers(
   { situation }: Cluster,
 ): Prediction {
   const services = new Map<string, PredictedServiceImpact>()
-  for (const course of [main, ...losses].flatMap(prediction => prediction.services)) {
-    const director = findSimulated(situation, course.director)
-    const place = `${course.director} ${director && translateKey(course.key, director, situation)} ${course.pool}`
+  for (const impact of [main, ...losses].flatMap(prediction => prediction.services)) {
+    const director = findSimulated(situation, impact.director)
+    const place = `${impact.director} ${director && translateKey(impact.key, director, situation)} ${impact.pool}`
     const earlier = services.get(place)
-    services.set(place, earlier === undefined ? course : joinCourses(earlier, course))
+    services.set(place, earlier === undefined ? impact : joinImpacts(earlier, impact))
   }
   return { ...combinePredictions(main, losses), services: [...services.values()] }
 }
 
-function joinCourses(earlier: PredictedServiceImpact, later: PredictedServiceImpact): PredictedServiceImpact {
+/** Joins two successive impacts on one service. A server remains unless one of the two has removed it. */
+function joinImpacts(earlier: PredictedServiceImpact, later: PredictedServiceImpact): PredictedServiceImpact {
   const { key, before, was, after } = earlier
   const remaining = later.after.filter(each => after.includes(each) || !later.before.includes(each))
   return { ...earlier, ...later, key, before, was, after: remaining, broken: countBroken([earlier, later]) }
@@ -183,8 +191,8 @@ function joinCourses(earlier: PredictedServiceImpact, later: PredictedServiceImp
 export function judgeIdle(cluster: Cluster): Pick<StateAfterEvent, 'vips'> & Pick<Prediction, 'concerns'> {
   const { after, vips } = simulateEvents(cluster, [makeIdleEvent(cluster)])
   const doubts = listGeneralDoubts(cluster)
-  const aftermath = { events: [], after, vips, services: [], isPlanned: false }
-  return { vips, concerns: doubts.length > 0 ? doubts : judgeServicePaths(cluster, aftermath) }
+  const unchanged = { events: [], after, vips, services: [], isPlanned: false }
+  return { vips, concerns: doubts.length > 0 ? doubts : judgeServicePaths(cluster, unchanged) }
 }
 
 /**

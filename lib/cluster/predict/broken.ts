@@ -42,6 +42,7 @@ export function covers(names: readonly string[] | undefined, name: string | unde
   return !names?.length || (name !== undefined && names.includes(name))
 }
 
+/** Finds the problem that breaks this use of a script, a certain one first. Returns undefined if none is known. */
 export function findBrokenScript(cluster: Cluster, host: string, use: ScriptUse): Problem | undefined {
   const found: Problem[] = listProblems(cluster, host).filter(problem => breaksScript(problem, use))
   return found.find(isCertain) ?? found[0]
@@ -61,7 +62,7 @@ function breaksScript({ rule, about, values }: Problem, use: ScriptUse): boolean
 
 /**
  * True if a problem proves that the part is broken, false if it may still work.
- * A script that cannot run only proves that if its use is known.
+ * A script that cannot run only proves that if its use is known. One that misleads does run, but may test the wrong thing.
  */
 export function isCertain({ rule, about, values }: Problem): boolean {
   if (hasTrait(rule, 'script cannot run')) return (values.keywords ?? about.trackers) !== undefined
@@ -89,11 +90,12 @@ export function findBrokenCheck(
 /** The parts of a real server or a sorry server that clients need. */
 const ofServer: ReadonlySet<ClusterComponent> = new Set(['host', 'program', 'delivery', 'tunnel', 'gateway'])
 
+/** Finds the problem that keeps a real server from serving a service. One without services and VIPs concerns all of them. */
 export function findBrokenServer(cluster: Cluster, address: string, service: string): Problem | undefined {
   return listProblems(cluster, cluster.index.nameOf(address)).find(
     ({ place, state, values, services, vips, breaks = [] }) =>
       place === 'real server' &&
-      // A permanent neighbour entry for the gateway may be wrong already.
+      // A problem with `mac` is a permanent neighbour entry for the gateway. It counts as a WARNING too: it may be wrong already.
       (state === 'CRITICAL' || (breaks.includes('gateway') && values.mac !== undefined)) &&
       breaks.some(part => ofServer.has(part)) &&
       cluster.index
@@ -102,6 +104,7 @@ export function findBrokenServer(cluster: Cluster, address: string, service: str
   )
 }
 
+/** Finds a problem on these directors that keeps the sync daemon from copying connections. */
 export function findBrokenSync(cluster: Cluster, hosts: readonly string[]): Problem | undefined {
   return hosts
     .flatMap(host => listProblems(cluster, host))

@@ -22,6 +22,11 @@ interface Cable extends OwnSubnet {
   readonly end: string
 }
 
+/**
+ * Simulates the events again with the other end of each possible cable down too. Only for exactly two directors.
+ * If a VIP then has no owner, that is a doubt in a network of two addresses, unless its failover is tested. Otherwise it is a
+ * gap.
+ */
 export function judgeCables(
   cluster: Cluster,
   question: WhatIfQuestion,
@@ -68,10 +73,12 @@ export function judgeCables(
   return { concerns, unseen }
 }
 
+/** Returns the VIPs that some director has after the events. */
 function listHeld(moves: readonly Move[]): Set<string> {
   return new Set(moves.flatMap(({ vips, after }) => (after.length > 0 ? vips : [])))
 }
 
+/** Lists the subnets of `director` that `peer` tracks, and that contain neither a VIP nor a real server. */
 function listCables(
   director: Director,
   peer: Director,

@@ -20,6 +20,7 @@ function because(text: string, ...actions: readonly Action[]): DoubtExplanation 
   return { because: text, actions: actions.map(elsewhere) }
 }
 
+/** Turns a doubt of the VRRP simulation into a sentence and advice. */
 export function explainDoubt({ director, kind, subject }: Doubt, cluster: Cluster): DoubtExplanation {
   const findCause = findCauseOn(director)
   switch (kind) {
@@ -39,6 +40,7 @@ export function explainDoubt({ director, kind, subject }: Doubt, cluster: Cluste
         `no log shows whether ${subject ?? 'a tracker'} succeeds on ${director}`,
         adviseReload(director, cluster) ?? checkLogAccess(director),
       )
+    // The director's election settings (its candidate) are missing: its agent is too old, or it has too many trackers.
     case 'no candidate': {
       const shorten: string = `Remove trackers: the limit for an instance with its sync group is ${maxTrackers}`
       // Without a description, this host has read the file itself.
@@ -85,7 +87,7 @@ export function listGeneralDoubts(cluster: Cluster): Concern[] {
   if (isFilesOnly)
     return (
       problems
-        // The path of the clients shows which packets do not arrive.
+        // A file that drops packets to a VIP (`arrival`) is no general doubt: path/follow.ts reports that for each service.
         .filter(({ state, breaks }) => state !== 'WARNING' && !breaks?.includes('arrival'))
         .slice(0, 1)
         .map(fromProblem)
@@ -93,6 +95,7 @@ export function listGeneralDoubts(cluster: Cluster): Concern[] {
   const doubts = directors.flatMap(({ name, description, copy, next, silence, isUp }) => {
     if (description === undefined && copy === undefined && isUp.or(true))
       return doubt(name, 'undescribed', describeSilence(name, silence), silence?.hint)
+    // `next` is only set if both the loaded and the edited configuration are known.
     if (description?.loaded !== 'no' || next !== undefined) return []
     const because = `keepalived on ${name} has not loaded its edited file, and the loaded one is unknown`
     return doubt(name, 'not loaded', because, [
@@ -100,11 +103,12 @@ export function listGeneralDoubts(cluster: Cluster): Concern[] {
     ])
   })
   const [first] = directors
-  const isBlind = cluster.situation.directors.every(({ keepalived }) => keepalived === 'unknown')
-  if (isBlind && first && doubts.length === 0) {
+  const isEachAgentSilent = cluster.situation.directors.every(({ keepalived }) => keepalived === 'unknown')
+  if (isEachAgentSilent && first && doubts.length === 0) {
     const { because, actions } = explainDoubt({ director: first.name, kind: 'silent' }, cluster)
     doubts.push(doubt(first.name, 'silent', because, actions))
   }
+  // `isAlone`: the only known director uses multicast. `strangers` are unicast peers that belong to no known director.
   for (const { host, isAlone, strangers: [stranger] = [] } of directors.flatMap(
     director => director.origin ?? [],
   )) {
@@ -115,6 +119,7 @@ export function listGeneralDoubts(cluster: Cluster): Concern[] {
     if (isAlone || (stranger !== undefined && directors.length === 1))
       doubts.push(doubt(host, 'alone', because, [addOthers]))
   }
+  // The variant `adverts` is a firewall that drops VRRP adverts.
   const filters = directors.length > 2 ? problems.filter(({ variant }) => variant === 'adverts') : []
   return [...doubts, ...[...problems.filter(contradictsRoles), ...filters].map(fromProblem)]
 }

@@ -14,8 +14,8 @@ import { cannotPredict, describeUnknownVipOwner, unpredictable } from './sentenc
 import type { ServerOrHost } from './services/subjects.ts'
 
 /**
- * Plays these events. A script that stops keepalived moves all VIPs of its director, in its first run.
- * But it may fail to, so a VIP that its weight cannot move needs a proof.
+ * Predicts the events with `play`. If a failed script is known to stop keepalived (`stoppers`), its failure becomes a stop.
+ * But that command may fail. So if the weight of the script would leave a VIP in place, the stop only counts with a proof.
  */
 export function playScripts(
   events: readonly Event[],
@@ -27,8 +27,10 @@ export function playScripts(
     const script: DetailedTracker | undefined = findFailedScript(event, cluster)
     const { director } = event
     if (!script || cluster.findDirector(director)?.stoppers.get(script.name) !== 'yes') return event
-    const kept: string[] = plain.concerns.flatMap(each => (isStay(each, script) && each.about.vips) || [])
-    return kept.every(vip => hasMoved(vip, director, script, cluster))
+    const stayingVips: string[] = plain.concerns.flatMap(
+      each => (isAboutStayingVip(each, script) && each.about.vips) || [],
+    )
+    return stayingVips.every(vip => hasProvenMove(vip, director, script, cluster))
       ? { kind: 'stops', director, delay: { least: 0, most: script.interval ?? 1 } }
       : event
   })
@@ -39,12 +41,13 @@ export function playScripts(
   )
 }
 
-function isStay({ rule, about }: Concern, { name }: DetailedTracker): boolean {
+/** True if the concern says that a VIP stays although this script fails. */
+function isAboutStayingVip({ rule, about }: Concern, { name }: DetailedTracker): boolean {
   return rule === 'vip-would-stay' && about.trackers?.includes(name) === true
 }
 
 /** True if the user has tested the failover of this VIP, or a run has seen this script move it. */
-function hasMoved(vip: string, from: string, script: DetailedTracker, cluster: Cluster): boolean {
+function hasProvenMove(vip: string, from: string, script: DetailedTracker, cluster: Cluster): boolean {
   const { services, directors, evidence, isVouched, findVip } = cluster
   const vips = new Set(
     cluster.vips.flatMap(({ address }) => (findVip(address).holders.includes(from) ? address : [])),
@@ -69,7 +72,7 @@ function findFailedScript(event: Event, { situation }: Cluster): DetailedTracker
     .find(tracker => isSameTracker(tracker, event.tracker) && !tracker.ignoredFor)
 }
 
-/** Names what a prediction has assumed about a failed script. */
+/** Adds to a prediction what it has assumed about a failed script. `hasStopped`: it was simulated as a stop of keepalived. */
 function qualifyScript(
   played: SimulatedPrediction,
   event: Event,
@@ -98,13 +101,15 @@ function qualifyScript(
       return {
         ...played,
         concerns: played.concerns.map(concern =>
-          isStay(concern, script) ? doubtStay(concern, name) : concern,
+          isAboutStayingVip(concern, script) ? doubtStay(concern, name) : concern,
         ),
       }
     case 'no':
       return played
     default:
-      if (looksFor !== undefined || !played.concerns.some(each => isStay(each, script))) return played
+      // A script with `looksFor` only tests whether a process runs, so it stops nothing.
+      if (looksFor !== undefined || !played.concerns.some(each => isAboutStayingVip(each, script)))
+        return played
       return {
         ...played,
         unseen: assume(
@@ -115,6 +120,7 @@ function qualifyScript(
   }
 }
 
+/** Turns the concern that a VIP stays into a doubt, because the script may stop keepalived. */
 function doubtStay(concern: Concern, script: string): Concern {
   return {
     ...concern,

@@ -41,7 +41,7 @@ export interface FailureEvent {
  * several servers.
  */
 export function predictFailures(cluster: Cluster): Prediction[] {
-  // Each failure would end a split brain, but the cluster is not safe.
+  // Judge the present state too, as a question without a host. A failure may end a split brain, but the cluster is not safe.
   const present = assess(cluster, { kind: 'fail', host: '' }, [makeIdleEvent(cluster)])
   return [
     ...(stateOf(present) === 'CRITICAL' ? [present] : []),
@@ -60,11 +60,12 @@ export function predictDirectorFailures(cluster: Cluster): Prediction[] {
 
 /** Predicts the failures of the servers alone, without the state of the directors. */
 export function predictServerFailures(cluster: Cluster): Prediction[] {
-  const both = new Set(
+  // A real server that runs on a director is skipped: the failure of that director covers it.
+  const onDirectors = new Set(
     cluster.situation.directors.flatMap(({ name }) => findServerOn(name, cluster)?.name ?? []),
   )
   return listSubjects(cluster).flatMap(subject =>
-    both.has(subject.name) ? [] : predictServerFailure(cluster, subject),
+    onDirectors.has(subject.name) ? [] : predictServerFailure(cluster, subject),
   )
 }
 
@@ -84,7 +85,7 @@ export function predictFailure(
   const unnoticed = failures.flatMap(failure => judgeUnnoticed(failure, cluster))
   const events = failures.flatMap(({ host: director, tracker }): Event[] => {
     if (tracker === undefined) return [{ kind: 'dies', director }]
-    // keepalived does not notice this failure, so the event changes nothing.
+    // If keepalived does not notice the failure, the event is `recovers`, which changes nothing.
     const isUnnoticed = unnoticed.some(
       ({ state, about }) =>
         state === 'CRITICAL' && about.host === director && about.trackers?.includes(tracker.name),
@@ -97,19 +98,19 @@ export function predictFailure(
   )
   const condition = joinWords(failures.map(failure => describeQuestion({ kind: 'fail', ...failure })))
   const dead = failures.flatMap(({ host, tracker }) => (tracker === undefined ? host : []))
-  const rest = { ...cluster, situation: after }
-  const lost = uniq([...dead, ...failures.flatMap(each => (isCutOff(each, rest) ? each.host : []))])
+  const clusterAfter = { ...cluster, situation: after }
+  const lost = uniq([...dead, ...failures.flatMap(each => (isCutOff(each, clusterAfter) ? each.host : []))])
   const concerns = sortConcerns([
     ...prediction.concerns,
     ...unnoticed,
-    ...failures.flatMap(failure => judgeLostLink(failure, rest)),
-    ...lost.flatMap(each => judgeUnknownPools(rest, each)),
+    ...failures.flatMap(failure => judgeLostLink(failure, clusterAfter)),
+    ...lost.flatMap(each => judgeUnknownPools(clusterAfter, each)),
     ...dead.flatMap(each => adviseTracking(each, cluster)),
   ])
-  const servers = lost.flatMap(each => findUsedServer(each, rest) ?? [])
+  const servers = lost.flatMap(each => findUsedServer(each, clusterAfter) ?? [])
   return addServers(
     { ...prediction, condition, concerns, outcome: prediction.outcome + describePromotions(promotions) },
-    servers.map(server => predictServerFailure(rest, server)),
+    servers.map(server => predictServerFailure(clusterAfter, server)),
     cluster,
   )
 }
@@ -121,12 +122,12 @@ function isCutOff({ host, tracker }: FailureEvent, { findDirector }: Cluster): b
   return tracker?.kind === 'interface' && own.length === 1
 }
 
-/** Returns doubts about the servers on a director that loses one of several interfaces. They may be on another interface. */
-function judgeLostLink(failure: FailureEvent, rest: Cluster): Concern[] {
+/** Returns doubts about the servers on a director that loses one of several interfaces: it is unknown which one they use. */
+function judgeLostLink(failure: FailureEvent, clusterAfter: Cluster): Concern[] {
   const { host, tracker } = failure
-  const subject = tracker?.kind === 'interface' ? findUsedServer(host, rest) : undefined
-  if (subject === undefined || isCutOff(failure, rest)) return []
-  return predictLoss(rest, subject).concerns.flatMap(({ state, text, because, about }) =>
+  const subject = tracker?.kind === 'interface' ? findUsedServer(host, clusterAfter) : undefined
+  if (subject === undefined || isCutOff(failure, clusterAfter)) return []
+  return predictLoss(clusterAfter, subject).concerns.flatMap(({ state, text, because, about }) =>
     state === 'OK' || state === 'WARNING'
       ? []
       : cannotPredict(`${because}, and the other directors may reach it through ${tracker?.name}`, [], {
@@ -138,16 +139,20 @@ function judgeLostLink(failure: FailureEvent, rest: Cluster): Concern[] {
   )
 }
 
+/**
+ * Returns a concern if keepalived would not notice this tracker failing on a director with VIPs: it does not run the script, the
+ * script always finds itself among the processes, or it is broken in another way.
+ */
 function judgeUnnoticed({ host, tracker }: FailureEvent, cluster: Cluster): Concern | [] {
   const instances = cluster.findDirector(host)?.instances.or([]) ?? []
-  const blind = listSelfFinding(host, cluster)
+  const selfFinding = listSelfFinding(host, cluster)
   const users = instances.flatMap(({ name, held, standing }) => {
     const own = standing?.trackers.filter(({ kind }) => kind !== 'interface') ?? []
     // Another tracker may notice what a script that finds itself misses.
     const found = own.find(
       each =>
         each.name === tracker?.name &&
-        (each.state === 'not run' || (own.length === 1 && blind.has(each.program))),
+        (each.state === 'not run' || (own.length === 1 && selfFinding.has(each.program))),
     )
     return found === undefined || held.length === 0 ? [] : { name, held, found }
   })
@@ -203,17 +208,17 @@ function judgeBrokenTracker({ host, tracker }: FailureEvent, cluster: Cluster): 
  */
 function adviseTracking(host: string, cluster: Cluster): Concern | [] {
   const director = findSimulated(cluster.situation, host)
-  const blind = (director?.model.instances ?? []).filter(
+  const untracked = (director?.model.instances ?? []).filter(
     ({ name, candidate }) =>
       director?.instances[name]?.role === 'MASTER' &&
       candidate?.trackers.every(({ kind }) => kind === 'interface' || kind === 'bfd') &&
       candidate.group === undefined,
   )
-  const vips = listVipAddresses(blind)
+  const vips = listVipAddresses(untracked)
   const known = new Set(listKnownPrograms(host, cluster).flatMap(program => program.services))
   const services = listPrograms(cluster, new Set(vips)).filter(({ key }) => !known.has(key))
   if (services.length === 0) return []
-  const instances = namesOf(blind)
+  const instances = namesOf(untracked)
   const subject = { instance: joinWords(instances, 3), vips: [], trackers: [] }
   const [because, action] = explainStay({ kind: 'untracked' }, subject)
   return {

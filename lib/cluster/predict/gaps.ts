@@ -17,6 +17,7 @@ import { findCause, fitToHost, makeGap } from './sentences.ts'
 /** Caches the gaps, because each simulated failure needs them. */
 const known = new WeakMap<Cluster['problems'], readonly Gap[]>()
 
+/** Lists the gaps that all predictions for this cluster share. `isFilesOnly`: only copies of keepalived.conf were read. */
 export function listGeneralGaps(cluster: Cluster): readonly Gap[] {
   if (cluster.isFilesOnly) {
     const hosts: Gap = makeGap('the hosts', 'the prediction assumes that all of them are healthy')
@@ -41,10 +42,11 @@ function* findGaps(cluster: Cluster): Generator<Gap> {
         'the log shows no failure, but no success either',
         adviseReload(name, cluster),
       )
+    // `grant` is set if the agent could not read the firewall: the command that allows it, or empty if none helps.
     const allow = grant ? runCommand(grant, 'Run there as root') : undefined
     if (grant !== undefined) yield makeGap(`the firewall of ${name}`, 'its agent cannot read it', allow)
     if (whyNoServices !== undefined) yield makeGap(`the services on ${name}`, whyNoServices)
-    // listLostSources() has one line for the other directors.
+    // A director without known instances gets no gaps of its own: listLostSources() names it.
     if (instances.length > 0) yield* listUnread(name, cluster)
   }
   yield* listLostSources(cluster)
@@ -99,7 +101,7 @@ function listUnread(director: string, cluster: Cluster): Gap[] {
       reason: describeProblem(problem, cluster, 'short'),
       actions: problem.actions,
     }))
-  // A prediction takes the settings that the table does not show from keepalived.conf, as keepalived does.
+  // The gaps of check_ipvs_drift do not count: what the table does not show, a prediction takes from keepalived.conf.
   const unchecked = cluster.gaps.filter(
     ({ host, check, kind }) =>
       host === director && check !== 'check_ipvs_drift' && kind !== stateDirectoryGap.kind,

@@ -22,7 +22,7 @@ import {
 } from './sentences.ts'
 
 /**
- * Thresholds for the seconds without a response.
+ * Thresholds for the seconds without a response: WARNING above `slow`, CRITICAL above `harmful`.
  * A usual tracked script needs less than `slow`, and clients give up before `harmful`.
  */
 const outageThresholds = { slow: 30, harmful: 120 }
@@ -36,6 +36,10 @@ interface SharedVipConcern
   describe(names: readonly string[]): string
 }
 
+/**
+ * Returns the concerns about VIPs that end without an owner, with several, on a failed director, or that move slowly.
+ * In a move, `before` and `after` are the directors with the VIPs, and `shared` is the time for which several have them.
+ */
 export function judgeVips(moves: readonly Move[], cluster: Cluster): Concern[] {
   const outcomes = moves.flatMap(move => {
     const outcome = findSharedVipConcern(move, cluster)
@@ -59,7 +63,7 @@ export function judgeVips(moves: readonly Move[], cluster: Cluster): Concern[] {
 }
 
 function findSharedVipConcern(move: Move, cluster: Cluster): SharedVipConcern | undefined {
-  const { doubt, after, isRestless, shared } = move
+  const { doubt, after, isRestless: keepsMoving, shared } = move
   if (doubt !== undefined)
     return {
       ...unpredictable,
@@ -75,7 +79,7 @@ function findSharedVipConcern(move: Move, cluster: Cluster): SharedVipConcern | 
     ...explain(move, cluster),
   })
   const vipOwners = joinWords(after)
-  if (isRestless)
+  if (keepsMoving)
     return split('CRITICAL', names => `${withVerb(names, 'keeps', 'keep', 3)} moving between ${vipOwners}`)
   if (after.length > 1) {
     const verb = `${hasMoved(move) ? '' : 'still '}${after.length === 2 ? 'both' : 'all'} have`
@@ -88,7 +92,7 @@ function findSharedVipConcern(move: Move, cluster: Cluster): SharedVipConcern | 
       'WARNING',
       names => `two directors have ${joinWords(names, 3)} for up to ${formatSeconds(shared.most)}`,
     )
-  return judgeEndOfSplit(move, cluster) ?? judgeGap(move, cluster)
+  return judgeEndOfSplit(move, cluster) ?? judgeOutageTime(move, cluster)
 }
 
 /**
@@ -147,12 +151,12 @@ function explain(
 const lastResorts: readonly FailoverObstacle['kind'][] = ['FAULT', 'stopped', 'no such instance', 'host down']
 
 function chooseObstacle({ obstacles }: Move, { situation }: Cluster): FailoverObstacle | undefined {
-  // The question itself may have removed a director.
-  const isAssumed = ({ kind, director }: FailoverObstacle) =>
+  // A director that the simulated event itself has removed is no obstacle to report.
+  const isRemovedByEvent = ({ kind, director }: FailoverObstacle) =>
     (kind === 'host down' || kind === 'stopped') &&
     situation.directors.some(({ name, keepalived }) => name === director && keepalived === 'running')
   return obstacles
-    .filter(obstacle => !isAssumed(obstacle))
+    .filter(obstacle => !isRemovedByEvent(obstacle))
     .toSorted(orderBy(each => lastResorts.indexOf(each.kind)))[0]
 }
 
@@ -178,6 +182,9 @@ function judgeVacancy(move: Move, cluster: Cluster): SharedVipConcern {
   }
 }
 
+/**
+ * Reports a VIP that ends on a director whose tracker has failed. That is OK if the user has declared its weight a preference.
+ */
 function judgeStay(move: Move, cluster: Cluster): SharedVipConcern | undefined {
   const own = move.failed.filter(({ director }) => move.after.includes(director))
   if (own.length === 0) return undefined
@@ -198,7 +205,7 @@ function judgeStay(move: Move, cluster: Cluster): SharedVipConcern | undefined {
   const { instances = [] } = findSimulated(cluster.situation, last.director)?.model ?? {}
   const { trackers = [] } = findNamed(instances, move.instance)?.candidate ?? {}
   // The only tracker of an instance is hardly a mere preference.
-  const mayBeMeant =
+  const mayBePreference =
     reason.values?.reason === 'weight' &&
     reason.actions?.[0]?.kind === 'fix' &&
     trackers.some(tracker => tracker.name !== name)
@@ -207,11 +214,11 @@ function judgeStay(move: Move, cluster: Cluster): SharedVipConcern | undefined {
     state: 'CRITICAL',
     describe: names => `${describeStay(names)}${kind === 'interface' ? '' : ', and clients get no answer'}`,
     ...reason,
-    ...(mayBeMeant && { actions: [...(reason.actions ?? []), elsewhere(fix(declare))] }),
+    ...(mayBePreference && { actions: [...(reason.actions ?? []), elsewhere(fix(declare))] }),
   }
 }
 
-function judgeGap(move: Move, cluster: Cluster): SharedVipConcern | undefined {
+function judgeOutageTime(move: Move, cluster: Cluster): SharedVipConcern | undefined {
   const { most: max = 0 } = findOutageSeconds(move) ?? {}
   const isPreferred =
     move.failed.length > 0 && move.failed.every(({ tracker }) => cluster.preferences.includes(tracker.name))

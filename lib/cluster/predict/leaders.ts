@@ -19,7 +19,10 @@ function fails({ failing }: SimulatedDirector, script: string): boolean {
   return failing.some(({ kind, name }) => kind === 'script' && name === script)
 }
 
-/** Returns the events in which a standby begins to pass a leader script, because `events` end the only leader. */
+/**
+ * Returns the events in which the database promotes a standby, because `events` end the only leader.
+ * A leader script is a tracked script that only succeeds on the leader. Its followers are the instances that track it.
+ */
 export function listPromotions({ leaderships, situation }: Cluster, events: readonly Event[]): Event[] {
   return leaderships.flatMap(({ script }): Event | [] => {
     const members = situation.directors.filter(
@@ -50,8 +53,8 @@ function adviseSwitch(director: string): Action {
 }
 
 /**
- * Explains a standby that only a script keeps from taking over: the reason for a declared leader script, and for any other
- * how to declare it.
+ * Explains a standby that is in FAULT only because of one script, and returns {} for any other obstacle.
+ * For a declared leader script, it returns the reason. For any other script, it adds the advice how to declare it.
  */
 export function explainStandby(
   obstacle: FailoverObstacle,

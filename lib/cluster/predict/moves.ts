@@ -34,21 +34,17 @@ export function simulateEvents(
   let after: SimulatedCluster = cluster.situation
   let moves: readonly Move[] = []
   for (const event of events) {
-    const course = simulateEvent(after, event)
+    const simulated = simulateEvent(after, event)
     const earlier = indexCourses(moves)
-    after = course.after
-    moves = course.vips.map(result => {
+    after = simulated.after
+    moves = simulated.vips.map(result => {
+      // A script that stops keepalived does so after a delay. That adds to the time without a VIP owner (`vacant`).
       const delay: SecondsRange | undefined =
         event.kind === 'stops' && hasMoved(result) ? event.delay : undefined
-      const vipFailoverResult: VipFailoverResult = delay
-        ? { ...result, vacant: add(result.vacant, delay) }
-        : result
-      const failed = event.kind === 'fails' && vipFailoverResult.isTracked ? [event] : []
-      const [first] =
-        earlier.size === 0 ? [] : listKeys(vipFailoverResult).flatMap(key => earlier.get(key) ?? [])
-      return first === undefined
-        ? { ...vipFailoverResult, failed }
-        : join(first, { ...vipFailoverResult, failed })
+      const delayed: VipFailoverResult = delay ? { ...result, vacant: add(result.vacant, delay) } : result
+      const failed = event.kind === 'fails' && delayed.isTracked ? [event] : []
+      const [first] = earlier.size === 0 ? [] : listKeys(delayed).flatMap(key => earlier.get(key) ?? [])
+      return first === undefined ? { ...delayed, failed } : join(first, { ...delayed, failed })
     })
   }
   return { after, vips: explainUnchanged(moves, cluster).map(move => addFloating(move, cluster)) }
@@ -73,22 +69,26 @@ export function makeIdleEvent({ situation }: Cluster): Event {
  * simulates a reload of the same file, which concerns all and changes nothing.
  */
 function explainUnchanged(moves: readonly Move[], { situation }: Cluster): readonly Move[] {
-  const isOpen = (move: Move) => move.after.length !== 1 && move.obstacles.length === 0 && !hasMoved(move)
-  if (!moves.some(isOpen)) return moves
-  const present = presentCourses.getOrInsertComputed(situation, ({ directors }) => {
+  const isUnexplained = (move: Move) =>
+    move.after.length !== 1 && move.obstacles.length === 0 && !hasMoved(move)
+  if (!moves.some(isUnexplained)) return moves
+  const present = presentResults.getOrInsertComputed(situation, ({ directors }) => {
     const running = directors.filter(({ keepalived }) => keepalived === 'running').slice(0, 1)
-    const courses = running.flatMap(
+    const results = running.flatMap(
       ({ name, model }) => simulateEvent(situation, { kind: 'reloads', director: name, model }).vips,
     )
-    return indexCourses(courses)
+    return indexCourses(results)
   })
   return moves.map(move =>
-    isOpen(move) ? { ...move, obstacles: present.get(listKeys(move)[0] ?? '')?.obstacles ?? [] } : move,
+    isUnexplained(move)
+      ? { ...move, obstacles: present.get(listKeys(move)[0] ?? '')?.obstacles ?? [] }
+      : move,
   )
 }
 
-const presentCourses = new WeakMap<SimulatedCluster, ReadonlyMap<string, VipFailoverResult>>()
+const presentResults = new WeakMap<SimulatedCluster, ReadonlyMap<string, VipFailoverResult>>()
 
+/** Returns the keys by which the results of successive events are matched: the VIPs, or else the instance. */
 export function listKeys({ vips, instance }: VipFailoverResult): readonly string[] {
   return vips.length > 0 ? vips : [`instance ${instance}`]
 }
@@ -152,9 +152,9 @@ export function listVariants(moves: readonly Move[]): (readonly Move[])[] {
 }
 
 /** Names the VIP owners after the events: `lvs2`, `lvs2 or lvs3`, `lvs1 and lvs2`. Returns undefined if they are unknown. */
-export function nameVipOwners(course: VipFailoverResult): string | undefined {
-  if (course.doubt !== undefined) return listRivals(course)?.join(' or ')
-  return joinWords(course.after) || 'no director'
+export function nameVipOwners(result: VipFailoverResult): string | undefined {
+  if (result.doubt !== undefined) return listRivals(result)?.join(' or ')
+  return joinWords(result.after) || 'no director'
 }
 
 export function hasMoved({ before, after }: Pick<VipFailoverResult, 'before' | 'after'>): boolean {
@@ -162,8 +162,8 @@ export function hasMoved({ before, after }: Pick<VipFailoverResult, 'before' | '
 }
 
 /**
- * Returns the seconds in which clients get no response, or undefined if the outage is permanent.
- * A service is down from the moment at which its tracker begins to fail.
+ * Returns the seconds in which clients get no response, or undefined if there is no outage or it is permanent.
+ * That is the time without an owner (`vacant`). If a tracker has failed, the service is down for the whole move (`settled`).
  */
 export function findOutageSeconds(move: VipFailoverResult): SecondsRange | undefined {
   if (move.before.length === 0 || move.after.length === 0) return undefined
@@ -172,8 +172,8 @@ export function findOutageSeconds(move: VipFailoverResult): SecondsRange | undef
 }
 
 /** Formats the longest time without a response. Returns undefined if it is too short to notice. */
-export function formatLongestOutage(courses: readonly VipFailoverResult[]): string | undefined {
-  const seconds = findMax(courses, course => findOutageSeconds(course)?.most)
+export function formatLongestOutage(results: readonly VipFailoverResult[]): string | undefined {
+  const seconds = findMax(results, result => findOutageSeconds(result)?.most)
   return seconds < 0.05 ? undefined : formatSeconds(seconds)
 }
 
@@ -187,7 +187,7 @@ const knownLeaders = new WeakMap<Cluster['services'], ServiceAnchors>()
 
 /**
  * Maps each service with a firewall mark to its VIP, and each on a floating address to the instance that it follows.
- * Only the site file knows these.
+ * Only the site file knows these. "Leader" means what a service moves with, and has nothing to do with databases.
  */
 export function findLeaders(cluster: Cluster): ServiceAnchors {
   return knownLeaders.getOrInsertComputed(cluster.services, () => {
@@ -203,11 +203,11 @@ export function findLeaders(cluster: Cluster): ServiceAnchors {
   })
 }
 
-/** Maps each key of `listKeys` to its course. */
-export function indexCourses<Course extends VipFailoverResult>(
-  courses: readonly Course[],
-): Map<string, Course> {
-  return new Map(courses.flatMap(course => listKeys(course).map(key => [key, course] as const)))
+/** Maps each key of `listKeys` to its result. */
+export function indexCourses<Result extends VipFailoverResult>(
+  results: readonly Result[],
+): Map<string, Result> {
+  return new Map(results.flatMap(result => listKeys(result).map(key => [key, result] as const)))
 }
 
 export function listVipAddresses(instances: readonly DescribedInstance[]): string[] {

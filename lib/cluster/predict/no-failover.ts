@@ -11,7 +11,10 @@ import { findCauseOn } from './sentences.ts'
 
 export type Trackers = readonly [TrackerState, ...TrackerState[]]
 
-/** A reason why keepalived does not notice a failure, so that no election begins. */
+/**
+ * A reason why keepalived does not notice a failure, so that no election begins. `not-yet`: fewer than `fall` runs have failed.
+ * `succeeds`: the log shows that the trackers succeed. `no-failure`: only the role shows that they have not failed.
+ */
 export type UnnoticedReason =
   | { readonly kind: 'untracked' | 'track-unknown' }
   | { readonly kind: 'script-unused'; readonly script: string }
@@ -23,6 +26,7 @@ export type UnnoticedReason =
 
 type Explained = readonly [because: string, action: Action]
 
+/** Returns the reason as a sentence, and the advice. `subject` names the instance, its VIPs and the failed trackers. */
 export function explainStay(
   reason: UnnoticedReason | FailoverObstacle,
   subject: ExpectedFailover,
@@ -113,6 +117,7 @@ function explainBlind(trackers: Trackers, isLogged: boolean): Explained {
     : [text, fix(`Let ${scripts[0].name} send a request to the service, and fail if that fails`)]
 }
 
+/** Explains why keepalived does not run a script, from the reason in its log. */
 export function explainRefusal(program: string, refusal: ScriptRefusal = 'cannot start'): Explained {
   const describe = (why: string, remedy: string): Explained => [
     `${program} ${why}`,
@@ -144,6 +149,7 @@ const settings: Readonly<Partial<Record<AdvertRefusalReason, string>>> = {
   VIPs: 'list of VIPs',
 }
 
+/** Explains why `director` does not get or accept the adverts of `sender`. `own` and `theirs` are the values that differ. */
 function describeDeafness({
   director,
   sender,

@@ -18,7 +18,7 @@ export function hasKeepalived(director: Director | undefined): boolean {
 /** Caches the services that keepalived does not provide, because each simulated failure needs them. */
 const knownOthers = new WeakMap<Cluster['services'], readonly Service[]>()
 
-/** Returns the virtual servers of a real server that keepalived does not provide. */
+/** Returns the used virtual servers of a real server that keepalived does not provide. Only those have an `origin`. */
 export function listOtherServices({ services }: Cluster, { addresses }: ServerOrHost): Service[] {
   return knownOthers
     .getOrInsertComputed(services, () =>

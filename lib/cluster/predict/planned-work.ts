@@ -45,6 +45,7 @@ export function predictReboot(cluster: Cluster, host: string, restored: RebootOu
   return { ...whole, steps: [...listSteps(cluster, down, last, whole), ...undo] }
 }
 
+/** Adds the start of keepalived after the boot (`up`), without the concerns that its stop (`down`) already has. */
 function addStart(prediction: Prediction, down: Prediction, up: Prediction): Prediction {
   const later = (text: string) => `after the boot, ${text}`
   const keyOf = ({ rule, state, about, values }: Concern) => JSON.stringify([rule, state, about, values])
@@ -57,6 +58,7 @@ function addStart(prediction: Prediction, down: Prediction, up: Prediction): Pre
   return hasReturn ? both : { ...both, outcome: down.outcome }
 }
 
+/** Turns the prediction of a stop into that of a reboot, by adding what the boot does not restore. */
 export function addReturn(prediction: Prediction, { concerns, changes, unseen }: RebootOutcome): Prediction {
   const question: WhatIfQuestion = { kind: 'reboot', host: prediction.question.host }
   return {
@@ -70,8 +72,8 @@ export function addReturn(prediction: Prediction, { concerns, changes, unseen }:
 }
 
 /**
- * Simulates a stop of keepalived, and its start with the files on disk.
- * The steps of `down` drain the servers on the director, and `undo` brings them back.
+ * Simulates a stop of keepalived (`down`), and its start with the files on disk (`up`).
+ * If the director is a real server too, the steps of `down` drain it, and `undo` brings it back.
  */
 function stopAndStart(
   cluster: Cluster,
@@ -126,8 +128,8 @@ export function judgeOtherWork({ question, vips }: Prediction, { planned }: Clus
 }
 
 /**
- * Lists the steps of planned work on a director.
- * `whole` is the prediction including its return: no step may begin the work unless that verdict allows it.
+ * Lists the steps of planned work on a director. `last` is the work itself.
+ * `whole` is the prediction including the return of the director: no step may begin the work unless that verdict allows it.
  */
 function listSteps(cluster: Cluster, down: Prediction, last: Action, whole: Prediction = down): WorkStep[] {
   const { host } = down.question

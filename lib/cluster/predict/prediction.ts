@@ -1,3 +1,5 @@
+/** The result of a what-if question, and the helpers that build and combine such results. */
+
 import { uniqueBy } from '@lvs/host/data'
 import type { Action } from '@lvs/host/findings'
 import type {
@@ -35,7 +37,7 @@ export interface Prediction {
   readonly steps?: readonly WorkStep[]
   /** What the prediction could not check. A gap that could change the verdict is a concern too. */
   readonly unseen: readonly Gap[]
-  /** What a good verdict takes on trust. Its first line names them. */
+  /** What a good verdict takes on trust. The first line of the output names them. */
   readonly assumptions?: readonly Assumption[]
 }
 

@@ -28,14 +28,14 @@ type Judge = (leaving: string | undefined) => readonly Concern[]
 /** Returns the problems that affect clients at present. Those that a connection has shown come first. */
 export function listClientProblems({ problems, faults }: Cluster): readonly Problem[] {
   return known.getOrInsertComputed(problems, () => {
-    const felt = new Set(
+    const affectingClients = new Set(
       faults.flatMap(({ hurting: affecting, impacts }) => [
         ...affecting,
         ...impacts.map(({ problem }) => problem),
       ]),
     )
     return problems
-      .filter(problem => felt.has(problem))
+      .filter(problem => affectingClients.has(problem))
       .toSorted(
         orderBy(
           each => each.place !== 'service',
@@ -74,6 +74,7 @@ function makeJudge(affecting: readonly Problem[], moves: readonly Move[], cluste
   }
 }
 
+/** Returns one concern for the problems that last, or else a doubt for those whose outcome is unknown. */
 function describeRest(lasts: readonly Problem[], unknown: readonly Problem[], cluster: Cluster): Concern[] {
   const [first] = [...lasts, ...unknown]
   if (first === undefined) return []
@@ -98,14 +99,16 @@ function describeRest(lasts: readonly Problem[], unknown: readonly Problem[], cl
   }
   if (lasts.length === 0) return [{ ...doubtCure(names), ...common }]
   const state = lasts.some(last => last.state === 'CRITICAL') ? 'CRITICAL' : 'WARNING'
-  const still: string = lasts.some(last => last.state === state && isSeen(last)) ? 'still' : 'probably still'
+  const still: string = lasts.some(last => last.state === state && isShownByRequests(last))
+    ? 'still'
+    : 'probably still'
   const [one, several] = state === 'CRITICAL' ? ['fails', 'fail'] : ['has a problem', 'have a problem']
   const text = `${names.length === 0 ? 'clients are still at risk' : withVerb(names, `${still} ${one}`, `${still} ${several}`, 3)}, as now`
   return [{ rule: 'service-would-fail', state, text, ...common }]
 }
 
 /** True if failed requests show a problem. A setting, or clients that no longer come, only suggest an outage. */
-function isSeen(problem: Problem): boolean {
+function isShownByRequests(problem: Problem): boolean {
   const { rule, isDoubted, traffic } = problem
   return (
     findBasis(problem) === 'observed' &&
@@ -125,6 +128,10 @@ function findCulprit(problem: Problem, cluster: Cluster): string | undefined {
   return names.size === 1 ? [...names][0] : undefined
 }
 
+/**
+ * Decides whether a problem ends, for the worst of its VIPs. `next` maps each VIP to its owners after the event.
+ * `holders` are the present owners, and `shows` is the component of which the problem is only a symptom.
+ */
 function findProblemOutcome(
   problem: Problem,
   next: ReadonlyMap<string, readonly string[]>,
@@ -132,27 +139,28 @@ function findProblemOutcome(
 ): ProblemOutcome {
   const { rule, place, host, shows, services, servers, values } = problem
   const vips = problem.vips?.size ? [...problem.vips].map(cluster.findVip) : cluster.vips
-  // The same setting on the standby has no alarm of its own, but a failover does not end the doubt.
+  // Evidence contradicts a doubted problem. The same one on the standby is dismissed, so only `weighed` still has it.
   const others: readonly Problem[] = problem.isDoubted ? cluster.weighed : cluster.problems
   const outcomes = vips.map(({ address, holders, isCertain }): ProblemOutcome => {
     const after = next.get(address)
     // The next director sends clients to the same server.
     if (hasTrait(rule, 'caused by server')) return 'lasts'
     if (after === undefined || (place === 'director' && after.includes(host))) return 'lasts'
-    // The next director has the same tunnels, but it may have other routes.
+    // `setBy` names what limits the MTU. The next director has the same tunnels, but it may have other routes and links.
     if (values.setBy !== undefined) return values.setBy === 'tunnel' ? 'lasts' : 'unknown'
     const [holder, second] = after
     const isSameThere = (each: Problem) =>
       each.host === holder &&
       (each.rule === rule || (problem.isDoubted && each.values.reason === rule)) &&
       !(services?.size && each.services?.isDisjointFrom(services))
-    // A director whose clients get no answers need not be the reason.
+    // A fault of a director ends unless the next one has it too. But missing answers (`answers`) may have their cause elsewhere.
     if (place === 'director' && shows !== 'answers') return others.some(isSameThere) ? 'lasts' : 'cured'
     if (place === 'real server' || place === 'monitoring host' || (place === 'service' && servers?.size))
       return 'lasts'
     // judgeVips() reports a VIP without exactly one holder.
     if (holder === undefined || second !== undefined) return 'cured'
     if (holders.length === 1 && holders[0] === holder) return 'lasts'
+    // `witnesses` are the directors that do not have this fault.
     if (isOfWebsite(problem) && rule === 'certificate-expires')
       return problem.values.witnesses?.split(' ').includes(holder) ? 'cured' : 'lasts'
     if (holders.length === 0) return isCertain ? 'cured' : 'unknown'
@@ -187,11 +195,14 @@ function listRelated({ services: [service] = new Set() }: Problem, cluster: Clus
       (servers && service.servers.some(({ address }) => servers.has(cluster.index.nameOf(address)))) ??
       vips?.has(service.vip ?? '') ??
       (service.scheduler !== undefined || breaks.includes('arrival')))
-  const isFelt = (problem: Problem) =>
+  const affectsClients = (problem: Problem) =>
     problem.place === 'real server' ? listClientProblems(cluster).includes(problem) : doClientsNotice(problem)
   return cluster.problems.filter(
     problem =>
-      problem.place !== 'service' && problem.shows !== 'answers' && isOnThePath(problem) && isFelt(problem),
+      problem.place !== 'service' &&
+      problem.shows !== 'answers' &&
+      isOnThePath(problem) &&
+      affectsClients(problem),
   )
 }
 

@@ -51,8 +51,8 @@ export function predictUntracked(host: string, cluster: Cluster): Prediction[] {
 }
 
 /**
- * Adds an assumption to the failure of each tracker that stands for the death of a program.
- * It is left out if this tracker has started a real failover that still counts.
+ * Adds the assumption "this tracker notices the death of the program" to the prediction for each such tracker.
+ * It is left out if this tracker has started a real failover that still counts (`precedents`).
  */
 export function addAssumptions(predictions: readonly Prediction[], cluster: Cluster): Prediction[] {
   const byHost = new Map<string, TrustedTrackers[]>()
@@ -112,6 +112,7 @@ export function listSelfFinding(host: string, { problems }: Cluster): Set<string
   )
 }
 
+/** Lists the MASTER instances of a director whose VIPs need the program, and whether each of their trackers notices its death. */
 function listDependents(host: string, program: ServingProgram, cluster: Cluster): DependentInstance[] {
   const { model, instances: states = {}, failing = [] } = findSimulated(cluster.situation, host) ?? {}
   const all: readonly DescribedInstance[] = model?.instances ?? []
@@ -131,7 +132,7 @@ function listDependents(host: string, program: ServingProgram, cluster: Cluster)
     const watches: DetailedTracker[] = groupAlike(members.flatMap(listWatches), keyOfTracker)
       .map(([first]) => first)
       .filter(({ kind }) => kind !== 'interface' && kind !== 'bfd')
-    // If it is the only tracker, its own failure reports such a script.
+    // A script that finds itself always succeeds. If it is the only tracker, the prediction of its own failure reports that.
     const findsItself = (tracker: DetailedTracker): boolean =>
       watches.length > 1 && selfFinding.has(tracker.program)
     const trackers = watches.map(watch => {
@@ -145,6 +146,7 @@ function listDependents(host: string, program: ServingProgram, cluster: Cluster)
   })
 }
 
+/** `looksFor` is the process or unit that a tracker tests for. With `*` before it, a part of the name is enough. */
 function findTrackerDetection(
   { looksFor }: DetailedTracker,
   program: ServingProgram,
@@ -156,7 +158,7 @@ function findTrackerDetection(
       looksFor.startsWith('*') ? name.includes(looksFor.slice(1)) : name === looksFor,
     )
   if (matches(program)) return 'notices'
-  // Only the unit of any other program is known, but not the name of its process.
+  // The process name of a known proxy is certain. Of any other program only the unit is known, so the tracker may still mean it.
   return findBalancer(program.name).proxy !== undefined || others.some(matches) ? 'blind' : 'may notice'
 }
 

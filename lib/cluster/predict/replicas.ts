@@ -32,16 +32,18 @@ interface Judged {
   readonly unseen: readonly Gap[]
 }
 
+/** Judges the databases that run on the directors, and get the writes when a VIP moves there. */
 export function judgeStandbyData(moves: readonly Move[], cluster: Cluster): Judged {
   return judgeSuccessions(listTakeovers(moves, cluster), cluster)
 }
 
+/** Judges the replicas behind a balancer that get the writes when a server is lost. */
 export function judgeSuccessors(
-  courses: readonly PredictedServiceImpact[],
+  impacts: readonly PredictedServiceImpact[],
   lost: ServerOrHost,
   cluster: Cluster,
 ): Judged {
-  return judgeSuccessions(listPromotions(courses, lost, cluster), cluster)
+  return judgeSuccessions(listPromotions(impacts, lost, cluster), cluster)
 }
 
 function listTakeovers(moves: readonly Move[], { services }: Cluster): ReplicaTakeover[] {
@@ -60,11 +62,11 @@ function listTakeovers(moves: readonly Move[], { services }: Cluster): ReplicaTa
  * backup.
  */
 function listPromotions(
-  courses: readonly PredictedServiceImpact[],
+  impacts: readonly PredictedServiceImpact[],
   lost: ServerOrHost,
   { index }: Cluster,
 ): ReplicaTakeover[] {
-  return courses.flatMap(({ key, cause, before, after }) => {
+  return impacts.flatMap(({ key, cause, before, after }) => {
     const [service] = index.findServices(key)
     if (service === undefined || service.replicas.length === 0) return []
     const added = new Set(
@@ -88,12 +90,13 @@ function judgeSuccessions(all: readonly ReplicaTakeover[], cluster: Cluster): Ju
   }
 }
 
+/** True if a replica misses writes. A desynced Galera node still receives all of them. */
 function lacksWrites(replica: Replica): boolean {
   return isReplicationBroken(replica) && !replica.isDesynced
 }
 
 function judgeSuccession({ service, candidates }: ReplicaTakeover, { problems }: Cluster): Concern | [] {
-  // --state may have switched the rule off.
+  // A broken replica only counts if `status` reports one: --state may have switched that rule off.
   const isReported: boolean = problems.some(({ rule }) => rule === 'replica-outdated')
   const broken: Replica[] = isReported ? candidates.filter(lacksWrites) : []
   const late: Replica[] = candidates.filter(

@@ -26,7 +26,7 @@ import { judgeSchedulers } from './services/schedulers.ts'
 
 /** The approximate seconds that keepalived needs to stop and to start. */
 const restartSeconds = 2
-/** Failures that end within this many seconds count as `degraded`. */
+/** A CRITICAL concern of the stop is only a WARNING if the VIPs are back within this many seconds. */
 const maxDegradedSeconds = 120
 
 /** Predicts a restart of keepalived. `newServers` are the real servers that its edited files add. */
@@ -68,13 +68,13 @@ export function predictRestart(
 function join(down: SimulatedPrediction, up: SimulatedPrediction): SimulatedPrediction {
   const { host } = down.question
   const later = indexCourses(up.vips)
-  const findLater = (course: VipFailoverResult) => later.get(listKeys(course)[0] ?? '')
-  const secondsAway = (course: VipFailoverResult): number => {
-    const { after = [], doubt, settled } = findLater(course) ?? {}
+  const findLater = (move: VipFailoverResult) => later.get(listKeys(move)[0] ?? '')
+  const secondsAway = (move: VipFailoverResult): number => {
+    const { after = [], doubt, settled } = findLater(move) ?? {}
     return after.join() === host && !doubt ? restartSeconds + (settled?.most ?? 0) : Infinity
   }
   const moved = down.vips.filter(hasMoved)
-  const limit = (concern: Concern): Concern => {
+  const limitToRestart = (concern: Concern): Concern => {
     const { vips = [] } = concern.about
     const results = moved.filter(result => vips.length === 0 || result.vips.some(vip => vips.includes(vip)))
     const seconds = findMax(results, secondsAway)
@@ -87,9 +87,12 @@ function join(down: SimulatedPrediction, up: SimulatedPrediction): SimulatedPred
       return concern
     return { ...concern, state: 'WARNING', text: `${concern.text} for up to ${formatSeconds(seconds)}` }
   }
-  // The start shows which of the present problems last.
-  const stop = { ...down, concerns: down.concerns.filter(concern => !concern.values?.isPresent).map(limit) }
-  // An outage may be the reason for the restart.
+  // Drop the problems that clients have already (`isPresent`): the prediction of the start shows which of them last.
+  const stop = {
+    ...down,
+    concerns: down.concerns.filter(concern => !concern.values?.isPresent).map(limitToRestart),
+  }
+  // The restart may be meant to end a present outage. If the director gets VIPs again, it is unknown whether that lasts.
   const getsVips: boolean = up.vips.some(({ after }) => after.includes(host))
   const start = {
     ...up,

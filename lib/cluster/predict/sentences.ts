@@ -82,6 +82,7 @@ export function makeGap(subject: string, reason: string, action?: Action): Gap {
   return { subject, reason, actions: action === undefined ? [] : [action] }
 }
 
+/** Builds a concern with the state UNKNOWN. `more` overrides its defaults. */
 export function cannotPredict(because: string, actions: readonly Action[], more: Partial<Concern>): Concern {
   const text: string = 'the result is unknown'
   return { ...unpredictable, text, because, actions: actions.map(elsewhere), about: {}, ...more }
@@ -91,6 +92,7 @@ export function lowerFirst(text: string): string {
   return text.charAt(0).toLowerCase() + text.slice(1)
 }
 
+/** Puts "On HOST," before an action, unless its text names a host already (`isElsewhere`). */
 export function addHost(action: Action, host: string): Action {
   if (action.isElsewhere) return action
   const text = `On ${host}, ${lowerFirst(action.text)}`
@@ -129,10 +131,12 @@ export function joinServices(services: readonly Service[]): string {
   return joinWords(services.map(nameService), 3)
 }
 
+/** Lists the real servers that get clients although they are dead or drained. */
 export function listWrong(group: readonly PredictedServiceImpact[]): string[] {
   return uniq(group.flatMap(({ wrong = [] }) => wrong))
 }
 
+/** The number of services or VIPs that the advice for `failover-tested` names. */
 export const maxVouched: number = 4
 
 /** Returns the step that lists services or VIPs as tested in the site file. `how` describes the test. */

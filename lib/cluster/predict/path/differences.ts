@@ -1,6 +1,6 @@
 /**
  * Compares the settings of the director that takes over with those of the VIP owner.
- * No test request passes a gateway, so only this comparison shows its faults.
+ * No test request uses a VIP as a gateway, so only this comparison shows that a standby cannot be one.
  */
 
 import { setSysctls } from '@lvs/checks/rules'
@@ -21,6 +21,7 @@ import type { ProvenFailover } from './past-failovers.ts'
 import { compareNetworks } from './standby.ts'
 import { groupArrivals } from './standby-faults.ts'
 
+/** VIPs that move from their present owner, `holder`, to `host`. Both have sent their settings. */
 interface Handover {
   readonly holder: string
   readonly host: string
@@ -38,7 +39,7 @@ function listHandovers(moves: readonly Move[], { findVip, settings }: Cluster): 
   )
 }
 
-/** Counts the differences for whoever plans a failover. standby.ts judges those on the path of the clients. */
+/** Returns a note with the number of differing settings, for a planned failover. standby.ts judges those that affect clients. */
 export function describeDifferences(moves: readonly Move[], cluster: Cluster): string[] {
   const { settings, naming } = cluster
   return listHandovers(moves, cluster).flatMap(({ holder, host }) => {
@@ -52,6 +53,7 @@ export function describeDifferences(moves: readonly Move[], cluster: Cluster): s
   })
 }
 
+/** Reports a director that takes over a gateway VIP without forwarding or SNAT. `proven` are past failovers that have worked. */
 export function judgeGateway(
   moves: readonly Move[],
   cluster: Cluster,
@@ -62,7 +64,7 @@ export function judgeGateway(
     // A notify script often sets up the gateway, which only a failover shows.
     const isScripted = cluster.findDirector(host)?.model.instances.some(({ candidate }) => candidate?.notify)
     const isTested: boolean = vips.some(cluster.isVouched) || proven.some(failover => failover.host === host)
-    // The rule for NAT of IPVS knows more.
+    // If a check has reported the forwarding sysctl already, its problem has more details.
     const isReported: boolean = cluster.problems.some(
       problem => problem.host === host && findRule(problem.check, problem.rule)?.sysctl === 'forward',
     )
@@ -90,8 +92,8 @@ const forwarding: string = 'net.ipv4.ip_forward'
 
 /**
  * Finds what the new director lacks to be a gateway: forwarding or an SNAT rule.
- * A VIP owner that forwards, and translates the addresses of the network of a VIP, is its gateway.
- * Docker translates other networks.
+ * A VIP counts as a gateway if its owner forwards, and has an SNAT rule for the network of the VIP or for all senders.
+ * A rule for another network, such as Docker's, does not count. `before` is the value of the owner, and `after` that of `host`.
  */
 function findLack(
   { holder, host, vips }: Handover,

@@ -1,4 +1,9 @@
-/** Checks each hop of the clients at a director against the evidence. A hop without evidence is unknown. */
+/**
+ * Checks the hops that clients pass on a director: its address, its firewall, the service and a server.
+ * Each check returns yes, no or unknown, and a hop without evidence is unknown. `isProven`: a test request has passed this
+ * director.
+ * A service without `scheduler` is a program on the director. One with `origin` is a virtual server from outside keepalived.conf.
+ */
 
 import { hasServer, type Pool } from '@lvs/balancers/pools'
 import { type Action, daemon, elsewhere, firewallKind, fix, runCommand } from '@lvs/host/findings'
@@ -45,6 +50,7 @@ export function makeUnknownHop(
   return { is: 'unknown', reason: { id, host, because, actions: [], describe, ...more } }
 }
 
+/** Returns an unknown hop that no check can see. A past failover, or `failover-tested` in the site file, may settle it. */
 function cannotTest(host: string, id: ReasonId, because: string, ...actions: readonly Action[]): Hop {
   return makeUnknownHop(host, id, because, { actions, isUntestable: true })
 }
@@ -76,7 +82,7 @@ const ofHost: ReadonlySet<string> = new Set(['check_lvs_director', 'check_lvs_re
 /** Caches the hops of each director, because each simulated failure needs them. */
 const knownHosts = new WeakMap<Director, Readonly<Record<'address' | 'filter', Hop>>>()
 
-/** Checks that the agent has read and understood its sources. One that it has not may contain the reason why clients fail. */
+/** Returns unknown if the agent could not read a source of this hop, because that may hide a reason why clients fail. */
 export function checkSources(hop: 'address' | 'filter', { cluster, director, isProven }: HopContext): Hop {
   return isProven ? yes : knownHosts.getOrInsertComputed(director, () => readSources(director, cluster))[hop]
 }
@@ -114,9 +120,9 @@ function hasAnswered(service: Service, host: string): boolean {
 }
 
 /** Checks the firewall of the director, apart from the rule that keepalived adds. */
-export function checkFilter(visit: HopContext): Hop {
-  const { service, director } = visit
-  return service === undefined || hasAnswered(service, director.name) ? yes : checkSources('filter', visit)
+export function checkFilter(context: HopContext): Hop {
+  const { service, director } = context
+  return service === undefined || hasAnswered(service, director.name) ? yes : checkSources('filter', context)
 }
 
 const withoutSocket: Readonly<Record<string, string>> = {
@@ -127,8 +133,8 @@ const withoutSocket: Readonly<Record<string, string>> = {
 }
 
 /** Checks that the director has the service: a socket for the VIP, or an entry in the IPVS table. */
-export function checkService(visit: HopContext, course: PredictedServiceImpact | undefined): Hop {
-  const { cluster, service, director, after, isProven } = visit
+export function checkService(context: HopContext, impact: PredictedServiceImpact | undefined): Hop {
+  const { cluster, service, director, after, isProven } = context
   const { name, sockets, whyNoServices } = director
   if (service === undefined) return yes
   // At a restart, a notify script may empty the table and fill it again. An earlier response does not prove that.
@@ -150,7 +156,7 @@ export function checkService(visit: HopContext, course: PredictedServiceImpact |
   // A notify script or Pacemaker may fill the table at a failover.
   const mayGetEntry = findScript(director.model.instances) ?? director.description?.withoutKeepalived
   const staysAsItIs: boolean =
-    !isRefilled && director.isActive && visit.from.includes(name) && hasEntry(table, service)
+    !isRefilled && director.isActive && context.from.includes(name) && hasEntry(table, service)
   if (service.origin === 'table' && !staysAsItIs && (hasEntry(table, service) || mayGetEntry)) {
     const because: string = `the checks do not know which program fills the IPVS table of ${name}`
     return cannotTest(name, 'other program', because)
@@ -167,35 +173,36 @@ export function checkService(visit: HopContext, course: PredictedServiceImpact |
     (service.origin !== undefined || findSimulated(cluster.situation, name)?.keepalived === 'running')
   )
     return { is: 'unknown', reason: { id: 'table unseen', host: name, ...explainUnknownTable(name) } }
-  return findOutcome(visit, service, course) === 'missing'
-    ? refuse(visit, 'it lacks the virtual server')
+  return findOutcome(context, service, impact) === 'missing'
+    ? refuse(context, 'it lacks the virtual server')
     : yes
 }
 
 /** Checks that a server responds: a real server whose health checks pass, or a program that does not fail the request. */
-export function checkServer(visit: HopContext, course: PredictedServiceImpact | undefined): Hop {
-  const { cluster, service, director, after, isProven } = visit
+export function checkServer(context: HopContext, impact: PredictedServiceImpact | undefined): Hop {
+  const { cluster, service, director, after, isProven } = context
   const { name } = director
   if (service === undefined || isProven) return yes
   if (service.scheduler === undefined)
     return service.answersOn(name).or(true) || hasAnswered(service, name)
-      ? checkPools(visit, service)
+      ? checkPools(context, service)
       : cannotTest(name, 'own address', `${name} fails the request at its own address`)
-  // checkService() has the doubt: the real servers come with the virtual server.
+  // If another program or a script may add the virtual server, its real servers come with it. checkService() reports that doubt.
   const table = findTable(director, after, service)
   const lacksEntry: boolean = service.origin !== undefined && !hasEntry(table, service)
   if (service.isUnused || lacksEntry || findTableScript(director, table) !== undefined) return yes
-  const outcome: ServiceOutcome = findOutcome(visit, service, course)
-  if (outcome === 'some refused') return refuse(visit, 'its scheduler chooses a real server with weight 0')
-  if (outcome !== 'served') return refuse(visit, 'no real server gets its clients')
+  const outcome: ServiceOutcome = findOutcome(context, service, impact)
+  if (outcome === 'some refused') return refuse(context, 'its scheduler chooses a real server with weight 0')
+  if (outcome !== 'served') return refuse(context, 'no real server gets its clients')
+  // `after.model` is another object if the event loads a new file. The prediction of the reload judges that.
   if (cluster.isFilesOnly || after.model !== director.model) return yes
-  if (lacksGateway(visit, service)) {
+  if (lacksGateway(context, service)) {
     const because =
       'with NAT, answers must pass the director, but no VIP can be the gateway of the real servers'
     const move = fix('Let keepalived move their gateway together with the VIP')
     return cannotTest(name, 'gateway unseen', because, move)
   }
-  if (mayNeedSnat(visit, service)) {
+  if (mayNeedSnat(context, service)) {
     const because = `the real servers do not use a VIP as their gateway, and no check shows that ${name} has SNAT`
     return cannotTest(name, 'SNAT unseen', because)
   }
@@ -279,12 +286,12 @@ function hasEntry(table: HopContext['after']['table'], { key }: Service): boolea
 function findOutcome(
   { cluster, director, after }: HopContext,
   service: Service,
-  course: PredictedServiceImpact | undefined,
+  impact: PredictedServiceImpact | undefined,
 ): ServiceOutcome {
   if (after.model !== director.model && service.origin === undefined) return 'served'
   const key: string = translateKey(service.key, after, cluster.situation)
   const pool = poolsOf(after).get(key)
-  if (course !== undefined) return course.outcome
+  if (impact !== undefined) return impact.outcome
   if (pool !== undefined) return predictOutcome(pool).outcome
   // The kernel also serves a virtual server that the file lacks.
   const row = findTable(director, after, service)?.find(row => row.key === key)

@@ -1,4 +1,7 @@
-/** Follows the clients of each service from hop to hop. A good verdict needs a yes for each hop. */
+/**
+ * Follows the clients of each service from hop to hop: a director has the VIP (`holder`), it keeps the `address`, its `filter`
+ * lets them in, it has the `service`, and a `server` responds. A good verdict needs a yes for each hop.
+ */
 
 import { addressesOf } from '@lvs/host/addresses'
 import { namesOf } from '@lvs/host/data'
@@ -54,9 +57,9 @@ const no: Hop = { is: 'no' }
 /** The hop of a problem that already affects clients. It may be mild, so it must not hide a doubt about the event. */
 const alreadyFailing: Hop = { is: 'no' }
 /** The hops of a path that a request through the VIP has passed. */
-const open: ServicePath['hops'] = { holder: yes, address: yes, filter: yes, service: yes, server: yes }
+const allPassed: ServicePath['hops'] = { holder: yes, address: yes, filter: yes, service: yes, server: yes }
 /** The hops behind a VIP owner that is unknown or absent, about which nothing is known. */
-const blind: ServicePath['hops'] = {
+const allUnknown: ServicePath['hops'] = {
   holder: unknown,
   address: unknown,
   filter: unknown,
@@ -70,10 +73,10 @@ export function followClients(cluster: Cluster, afterEvent?: StateAfterEvent): S
   const findObjection = indexObjections(objections)
   const { after: situation = cluster.situation, vips: moves = [], services = [] } = afterEvent ?? {}
   const moveOf = new Map<string | undefined, Move>(moves.flatMap(move => move.vips.map(vip => [vip, move])))
-  const courseOf = new Map(services.map(service => [service.key, service]))
+  const impactOf = new Map(services.map(service => [service.key, service]))
   const files: Hop = afterEvent ? checkFiles(cluster, situation) : yes
   const unmanaged: Hop = afterEvent ? checkUnmanaged(cluster, afterEvent) : yes
-  const usual: readonly string[] = findUsualVipOwner(cluster, afterEvent)
+  const usualOwners: readonly string[] = findUsualVipOwner(cluster, afterEvent)
   const handovers = indexHandovers(afterEvent?.events, moves)
 
   const follow = (service: Service | undefined, vip: string | undefined): ServicePath['hops'] => {
@@ -81,10 +84,10 @@ export function followClients(cluster: Cluster, afterEvent?: StateAfterEvent): S
     const isAffected: boolean = hasAffectedClients(cluster, service, vip)
     const isAnswered: boolean = !isAffected && service?.answers.or(undefined) !== undefined
     if (afterEvent === undefined && (isAnswered || (service?.answers ?? seen.answersPing).or(false)))
-      return open
-    const course = service && courseOf.get(service.key)
+      return allPassed
+    const impact = service && impactOf.get(service.key)
     const isManaged: boolean = afterEvent ? move !== undefined : seen.instances.size > 0
-    const vipOwners = move?.after ?? (course ? [course.director] : isManaged ? seen.holders : usual)
+    const vipOwners = move?.after ?? (impact ? [impact.director] : isManaged ? seen.holders : usualOwners)
     const [director, after] = [
       cluster.findDirector(vipOwners[0]),
       findSimulated(situation, vipOwners[0] ?? ''),
@@ -94,14 +97,14 @@ export function followClients(cluster: Cluster, afterEvent?: StateAfterEvent): S
     if (move?.doubt || vipOwners.length !== 1 || director === undefined || after === undefined) {
       const isKnown: boolean = afterEvent ? !move?.doubt : seen.isCertain
       return {
-        ...blind,
+        ...allUnknown,
         holder: objected('holder') ?? (address.is !== 'yes' ? address : isKnown ? no : unknown),
       }
     }
-    const from = move?.before ?? (course?.from ? [course.from] : vipOwners)
+    const from = move?.before ?? (impact?.from ? [impact.from] : vipOwners)
     const isPresent: boolean =
       seen.instances.size > 0 ? seen.holders.includes(director.name) : director.isActive
-    const visit: HopContext = {
+    const context: HopContext = {
       cluster,
       service,
       vip,
@@ -112,38 +115,39 @@ export function followClients(cluster: Cluster, afterEvent?: StateAfterEvent): S
     }
     // `judgePresent` reports the problems that already affect clients.
     const isStillAffected: boolean = isAffected && from.includes(director.name)
-    // A check that has found the same setting has the better advice.
-    const network: Hop = objected('service')?.is === 'no' ? yes : checkNetwork(visit)
+    // Skip the comparison of the networks if a concern already stops the clients at the service: it has the better advice.
+    const network: Hop = objected('service')?.is === 'no' ? yes : checkNetwork(context)
+    // A hop is the first no among the concerns and the checks, or else the first result that is not yes.
     const decide = (hop: HopName, ...checked: readonly Hop[]): Hop => {
       const evidence: Hop[] = [
         objected(hop) ?? yes,
         ...checked.map(each =>
-          applyPastFailover(vouch(each, cluster, service, vip), visit, handovers.get(vip)),
+          applyPastFailover(vouch(each, cluster, service, vip), context, handovers.get(vip)),
         ),
       ]
       return evidence.find(isFinal) ?? evidence.find(({ is }) => is !== 'yes') ?? yes
     }
     return {
       holder: decide('holder', files),
-      address: decide('address', address, isStillAffected ? yes : checkSources('address', visit)),
-      filter: decide('filter', checkDrop(visit), isStillAffected ? yes : checkFilter(visit), network),
-      service: decide('service', isStillAffected ? yes : checkService(visit, course)),
+      address: decide('address', address, isStillAffected ? yes : checkSources('address', context)),
+      filter: decide('filter', checkDrop(context), isStillAffected ? yes : checkFilter(context), network),
+      service: decide('service', isStillAffected ? yes : checkService(context, impact)),
       server: decide(
         'server',
-        checkMethod(visit),
-        isStillAffected ? alreadyFailing : checkServer(visit, course),
+        checkMethod(context),
+        isStillAffected ? alreadyFailing : checkServer(context, impact),
       ),
     }
   }
 
   const vips = new Set(afterEvent ? moveOf.keys() : addressesOf(cluster.vips))
-  const bare = vips.difference(new Set(cluster.services.map(({ vip }) => vip)))
+  const vipsWithoutService = vips.difference(new Set(cluster.services.map(({ vip }) => vip)))
   const isUndescribed: boolean =
     hasConfiguration(cluster) && cluster.directors.every(({ description, copy }) => !description && !copy)
   const paths: ServicePath[] = [
     ...cluster.services.map(service => ({ service, vip: service.vip, hops: follow(service, service.vip) })),
-    ...[...bare].map(vip => ({ service: undefined, vip, hops: follow(undefined, vip) })),
-    ...(isUndescribed ? [{ service: undefined, vip: undefined, hops: blind }] : []),
+    ...[...vipsWithoutService].map(vip => ({ service: undefined, vip, hops: follow(undefined, vip) })),
+    ...(isUndescribed ? [{ service: undefined, vip: undefined, hops: allUnknown }] : []),
   ]
   return { ways: paths, objections: Object.values(objections).flat() }
 }
@@ -174,6 +178,7 @@ function listObjections(cluster: Cluster, afterEvent: StateAfterEvent | undefine
   }
 }
 
+/** Returns a function that finds what the concerns say about a hop: no for CRITICAL, unknown for UNKNOWN, or else undefined. */
 function indexObjections(objections: Objections) {
   const found = new Map<string, Hop>()
   for (const hop of hopNames)
@@ -288,8 +293,9 @@ function checkDrop({ cluster, service, vip = '', director, after, from, isProven
   if (drop === undefined) return yes
   const { name: host } = director
   const isNew: boolean = from.some(each => !findDrops(cluster.situation, each).has(vip))
-  // Its keepalived may be unable to add the rule. And the gateway of real servers only forwards packets.
+  // A test request has passed despite the setting, so the rule has no effect. keepalived may be unable to add it.
   if (isProven && dropsOf(director.model).has(vip)) return yes
+  // A VIP that is only the gateway of real servers forwards packets, and needs to accept none.
   if (!service && !isNew && [...gatewaysOf(after.model).values()].some(each => each.includes(vip))) return yes
   const reason = {
     id: service?.scheduler === undefined ? 'vip-not-reachable' : 'balanced-vip-dropped',

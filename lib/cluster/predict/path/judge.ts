@@ -27,6 +27,7 @@ export function judgeServicePaths(cluster: Cluster, afterEvent: StateAfterEvent)
     const { id, host, because, location, isByDesign, isOfVip, isUntestable } = reason
     const vips = uniq(same.flatMap(({ vip }) => vip ?? []))
     const services = same.flatMap(({ service }) => service ?? [])
+    // Name the services, or only their VIP if the reason concerns all its services.
     const listNames = (name: typeof nameService): string[] =>
       uniq(same.flatMap(({ service, vip }) => (service && !(isOfVip && vip) ? name(service) : (vip ?? []))))
     const keys: string[] = listNames(({ key }) => toSiteKey(key))
@@ -43,7 +44,7 @@ export function judgeServicePaths(cluster: Cluster, afterEvent: StateAfterEvent)
   return [...objections, ...concerns]
 }
 
-/** Adds the step that declares a failover as tested in the site file. */
+/** Adds the step that declares a failover as tested in the site file. With many services (`names`), it lists their VIPs. */
 export function addVouching(
   { actions, test: how = 'Test a failover once. If it works' }: Pick<HopReason, 'actions' | 'test'>,
   names: readonly string[],

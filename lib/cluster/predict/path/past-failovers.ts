@@ -17,6 +17,7 @@ import { type Hop, type HopContext, yes } from './hop.ts'
  * They are about servers that may have died since, or about servers and clients that a test request does not cover.
  */
 const uncovered: readonly ReasonId[] = ['pools unseen', 'servers unseen', 'network differs']
+/** The doubts about a program that serves the VIP on the director itself. */
 const ofProgram: readonly ReasonId[] = ['untested', 'own address']
 
 /**
@@ -49,7 +50,7 @@ function nameEvent(event: Event): string | undefined {
 
 /**
  * Turns an untestable hop into a yes if a past failover has proven it.
- * Otherwise returns the hop, with the reason why a failover does not count.
+ * Otherwise returns the hop, with the `flaw` of such a failover: the reason why it does not count, such as its age.
  */
 export function applyPastFailover(
   hop: Hop,
@@ -58,9 +59,9 @@ export function applyPastFailover(
 ): Hop {
   const { is, reason } = hop
   if (!reason?.isUntestable || uncovered.includes(reason.id) || !handover) return hop
-  // The settings of any other program than a balancer are unreadable.
+  // A service without branches has no known balancer. The settings of its program are unknown, and may have changed since.
   if (ofProgram.includes(reason.id) && service?.branches.length === 0) return hop
-  // With NAT, the responses of a service have passed its gateway.
+  // A VIP without a service may be a NAT gateway. The services whose responses pass it then prove it.
   const services: Service[] = service
     ? [service]
     : [...cluster.gateways].flatMap(([each, vips]) => (vips.includes(vip) ? each : []))
@@ -85,6 +86,7 @@ export interface ProvenFailover {
   readonly host: string
 }
 
+/** Lists the past failovers that are the same as the predicted one, and still count. */
 export function listProvenFailovers(
   events: readonly Event[],
   moves: readonly Move[],

@@ -1,4 +1,7 @@
-/** Reports the faults of a standby that would affect its clients after a failover. */
+/**
+ * Reports the faults of a standby that would affect its clients after a failover.
+ * `breaks` of a problem lists the components that fail because of it. `shows` is the component of which it is only a symptom.
+ */
 
 import { groupAlike, keysOf } from '@lvs/host/data'
 import { type ClusterComponent, fix } from '@lvs/host/findings'
@@ -15,7 +18,7 @@ import { findSimulated, hasMoved, listNames, type Move } from '../moves.ts'
 import { addHost, joinServices, makeGap, serviceFails, unpredictable } from '../sentences.ts'
 import type { ProvenFailover } from './past-failovers.ts'
 
-/** The parts of a director that the packets of clients need. */
+/** The components that the packets of clients need. `arrival`: they get in. `way`: they reach a real server. `holder`: ARP. */
 const onThePath: ReadonlySet<ClusterComponent> = new Set(['arrival', 'forwarding', 'NAT', 'way', 'holder'])
 
 /** Returns the VIPs that move to each director. */
@@ -25,6 +28,7 @@ export function groupArrivals(moves: readonly Move[]): Map<string, ReadonlySet<s
   return new Map(groups.map(moves => [moves[0].after.join(), new Set(moves.flatMap(({ vips }) => vips))]))
 }
 
+/** Returns a concern for each present problem of a director that takes over, if it lies on the path of the clients. */
 export function judgeStandbyFaults(moves: readonly Move[], cluster: Cluster): Concern[] {
   if (cluster.problems.length === 0) return []
   const arrivals = groupArrivals(moves)
@@ -33,21 +37,22 @@ export function judgeStandbyFaults(moves: readonly Move[], cluster: Cluster): Co
 
 /**
  * True if a problem concerns the program that would serve the clients, such as a second process on its port.
- * The trees judge its pools, and `judgePresent` what clients notice already.
+ * Problems of its backends, and those that clients notice already, are judged elsewhere.
  */
 function impairsProgram(problem: Problem): boolean {
   const { rule, breaks = [] } = problem
   return breaks.includes('program') && !hasTrait(rule, 'of backend') && !doClientsNotice(problem)
 }
 
+/** True for a problem of a director that would affect clients, and that the simulation does not cover. */
 function isStandbyFault(problem: Problem): boolean {
   const { rule, check, place, state, shows, values, breaks = [] } = problem
   if (place !== 'director' || state === 'UNKNOWN') return false
   if (values.role === 'standby' || impairsProgram(problem)) return true
   if (hasTrait(rule, 'of own host')) return findRule(check, rule)?.clients !== undefined
-  // The simulation reads which entries and weights a table has, but not how they forward.
+  // The IPVS table differs from the file. The simulation covers its entries and weights, but not how they forward or choose.
   if (shows === 'loaded file') return breaks.includes('forwarding') || breaks.includes('choice')
-  // The election knows about interfaces and sync groups.
+  // The simulation of the election covers interfaces, keepalived itself and the roles.
   return (
     check === 'check_lvs_director' &&
     !breaks.includes('interface') &&
@@ -110,7 +115,7 @@ function findFailing(
   const { host, rule, check, values } = problem
   if (values.role === 'standby') {
     if (check === 'check_lvs_realserver') return 'all'
-    // A test request to the standby has failed.
+    // A test request to the standby has failed. It affects clients unless it has only found a risk.
     const affects = ({ direct }: Service): boolean =>
       direct.some(each => each.host === host && each.problem?.doesHurt)
     return (values.isHarmful ?? concerned.some(affects)) ? 'all' : 'none'

@@ -25,6 +25,7 @@ const ofNetwork: readonly SettingKind[] = ['link', 'address', 'route', 'sysctl',
 /** Caches the differences, because each service of each simulated failure needs them. */
 const known = new WeakMap<ClusterSettings, Map<string, readonly SectionDifference[]>>()
 
+/** Returns the differences in interfaces, addresses, routes, sysctls and firewall rules. */
 export function compareNetworks(
   { settings }: Cluster,
   vipOwner: string,
@@ -38,18 +39,22 @@ export function compareNetworks(
     )
 }
 
-export function checkNetwork(visit: HopContext): Hop {
-  const { cluster, service, director, from } = visit
+/**
+ * Returns no or unknown if a network setting of the director that takes over differs in a way that may stop this service.
+ * Returns yes if the service does not move, or if one of the two directors has not sent its settings.
+ */
+export function checkNetwork(context: HopContext): Hop {
+  const { cluster, service, director, from } = context
   const { name: host } = director
   const [holder = host] = from
-  const vip: string | undefined = visit.vip ?? cluster.vips[0]?.address
+  const vip: string | undefined = context.vip ?? cluster.vips[0]?.address
   if (service === undefined || service.isUnused || vip === undefined || from.includes(host)) return yes
   // After a restart, the VIP returns to the director that has it now.
-  if (visit.isProven || cluster.findVip(vip).holders.includes(host)) return yes
+  if (context.isProven || cluster.findVip(vip).holders.includes(host)) return yes
   if (![holder, host].every(each => cluster.settings.hasSent(each))) return yes
   const differences: readonly SectionDifference[] = compareNetworks(cluster, holder, host)
   if (differences.length === 0) return yes
-  const path: PathRequirements = describePath(visit, service, vip)
+  const path: PathRequirements = describePath(context, service, vip)
   const found = differences.flatMap(difference => {
     const effect: Effect | undefined = findEffect(difference, path)
     return effect === undefined ? [] : { difference, effect }
@@ -88,7 +93,7 @@ export function checkNetwork(visit: HopContext): Hop {
 export function checkMethod({ cluster, service, director, after, from, isProven }: HopContext): Hop {
   const { name: host } = director
   const vipOwner = findSimulated(cluster.situation, from[0] ?? '')
-  // The prediction of a reload queries the real servers about a new method.
+  // With a new file, the prediction of the reload judges the method: it queries the real servers.
   const hasNewFile: boolean =
     after.model !== director.model || vipOwner?.model !== cluster.findDirector(from[0])?.model
   if (service === undefined || vipOwner === undefined || from.includes(host) || isProven || hasNewFile)
@@ -220,7 +225,7 @@ function judgeRoute(difference: SectionDifference, path: PathRequirements): Effe
   if (after === undefined && (deadEnd.test(before ?? '') || name.startsWith('permanent '))) return undefined
   const [, target] = /(?:^route|neighbour| to) ([\da-f]*[.:]\S+)/.exec(route) ?? []
   const [, sender] = / from ([\da-f]*[.:]\S+)/.exec(route) ?? []
-  // The local table comes first.
+  // A route to the VIP has no effect, because the local routing table comes first.
   if (target === path.vip) return undefined
   if (includesAny(target, path.servers)) return mayStop
   if (!path.needsRoute) return undefined
@@ -244,6 +249,7 @@ function judgeSysctl(difference: SectionDifference, path: PathRequirements): Eff
     (familyOf(path.vip) === 6 && name.endsWith('.ip_forward'))
   if (isOtherFamily || (device !== 'all' && !path.devices.includes(device))) return undefined
   if (/forward(?:ing)?$/.test(name)) return path.kind === 'NAT' && after === '0' ? mayStop : undefined
+  // arp_ignore 8 answers no ARP request at all, and 2 only those from the same subnet.
   if (name.endsWith('.arp_ignore')) return after === '8' ? stopsAll : after === '2' ? mayStop : undefined
   if (/\.a?rp_filter$/.test(name)) return after === '0' ? undefined : mayStop
   // Only the sockets of a program use these settings. The agent reports whether it can listen.
@@ -253,6 +259,8 @@ function judgeSysctl(difference: SectionDifference, path: PathRequirements): Eff
     !path.isServer
   )
     return undefined
+  // Of the other sysctls, only these count: a limit of at most 1 % of the owner's, fewer ARP tries, a lower TTL, and a few by
+  // name.
   const ratio: number = Number(after?.split(' ').at(-1)) / Number(before?.split(' ').at(-1))
   const isTiny: boolean =
     ratio <= 0.01 && /(?:max|limit|size|mem|lowat|established)$/.test(name) && !name.endsWith('ratelimit')
@@ -275,6 +283,7 @@ function mayMatch(
   return [before, after].some(rule => {
     // Each director may have its own mark, and its agent tests that the clients get it.
     if (rule === undefined || (isMarked && rule.includes('-j MARK'))) return false
+    // A negated match may apply to anything.
     if (rule.includes('!')) return true
     const [, port] = /[ds]port (\d+)(?: |$)/.exec(rule) ?? []
     const isOtherPort: boolean = port !== undefined && ports.length > 0 && !ports.includes(Number(port))

@@ -12,12 +12,16 @@ import type { BootFact } from '#wire/boot.ts'
 
 const saveRules: Action = fix('Save the rules of the firewall, and enable the service that loads them')
 
-/** Returns the steps that make some facts permanent. The facts have the same obstacle, or else the same kind. */
+/**
+ * Returns the steps that make a boot restore some facts: settings, addresses or services that the cluster needs.
+ * They all have the same obstacle (why the boot fails to, such as a disabled unit), or else none and the same kind.
+ */
 export function makePermanent(facts: NonEmpty<BootFact>, hasSystemd: boolean): Action[] {
   const [{ obstacle }] = facts
   return obstacle === undefined ? [addToBoot(facts, hasSystemd)] : removeObstacle(obstacle, facts, hasSystemd)
 }
 
+/** `name` is the unit, file, interface or container with the obstacle. `detail` is the tool or engine that manages it. */
 function removeObstacle(obstacle: Obstacle, facts: NonEmpty<BootFact>, hasSystemd: boolean): Action[] {
   const { reason, name, detail } = obstacle
   const word: string = quoteWord(name)
@@ -59,6 +63,7 @@ function removeObstacle(obstacle: Obstacle, facts: NonEmpty<BootFact>, hasSystem
       return [loadModule(name)]
     case 'no restart policy':
       return [runCommand(`${engine} update --restart unless-stopped ${word}`)]
+    // The name is `NAME` if the agent does not know the id of the container.
     case 'unknown restart policy':
       return [
         inspect(

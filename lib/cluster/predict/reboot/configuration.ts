@@ -19,28 +19,31 @@ interface Judged {
   readonly isFatal?: true
 }
 
-/** Judges the file that keepalived loads after a boot. That is the one on disk, not the one that it has loaded. */
+/**
+ * Judges the file that keepalived loads after a boot: the one on disk (`edited`), which may differ from the loaded one.
+ * `strict` is set if it has reload_check_config. `insecure`: it also has scripts, but no enable_script_security.
+ */
 export function judgeConfiguration(cluster: Cluster, host: string, strict: BootAnswer['strict']): Judged {
   const description = cluster.findDirector(host)?.description
   if (description === undefined || description.withoutKeepalived) return { concerns: [], changes: [] }
   const { file, loaded, mistakes = [], refusedFor } = description.edited ?? description
   const about = { host }
   const subject = 'the loaded configuration'
-  const ending = mistakes.find(preventsStart)
+  const fatalMistake = mistakes.find(preventsStart)
   const test = inspect('Test the file', `check_keepalived_config --keepalived-test ${quoteWord(file)}`)
   const refusal =
     refusedFor === 'test'
       ? { text: 'the file has failed the test of keepalived', actions: [test] }
       : undefined
   const fatal: Omit<Mistake, 'rule'> | undefined =
-    ending ?? (strict && (findTestFailure(mistakes, strict === 'insecure') ?? refusal))
+    fatalMistake ?? (strict && (findTestFailure(mistakes, strict === 'insecure') ?? refusal))
   if (fatal !== undefined) {
     const { text, actions, place = file } = fatal
     const concern: Concern = {
       rule: 'file-prevents-start',
       state: 'WARNING',
       text: 'keepalived does not start',
-      because: ending ? text : `${text}. With reload_check_config, each mistake prevents the start`,
+      because: fatalMistake ? text : `${text}. With reload_check_config, each mistake prevents the start`,
       actions,
       location: `${host}:${place}`,
       about,
@@ -107,6 +110,7 @@ function judgeOthers(
   return { concerns: [concern], changes: [...restored, { effect: 'not found', subject }] }
 }
 
+/** Judges a problem of the rules file of ipvsadm. `losesService`: loading stops before a virtual server has a real server. */
 function judgeRulesMistake(
   { rule, state, text, values, actions, host }: Problem,
   getsClients: () => boolean,
@@ -138,7 +142,7 @@ function judgeRulesMistake(
  */
 export function judgeTable(cluster: Cluster, host: string, getsVips: () => boolean): Judged {
   const description = cluster.findDirector(host)?.description
-  // Otherwise the file explains the differences.
+  // If keepalived may not have loaded its file, that explains the differences of the table, and judgeConfiguration() reports it.
   if (description?.loaded !== 'yes') return { concerns: [], changes: [] }
   const getsClients = (): boolean => description.withoutKeepalived !== undefined || getsVips()
   const { concerns, changes }: Judged = judgeOthers(cluster, host, description, getsClients)
@@ -146,6 +150,8 @@ export function judgeTable(cluster: Cluster, host: string, getsVips: () => boole
   for (const problem of cluster.problems) {
     const { check, rule, about, values } = problem
     const setByHand = check === 'check_ipvs_drift' ? findRule(check, rule)?.setByHand : undefined
+    // `setByHand` names what only ipvsadm can have set, such as `the weight`. `otherOwner` is a program that also changes the
+    // table.
     if (problem.host !== host || setByHand === undefined || values.otherOwner !== undefined) continue
     const { realServers = [], services = [] } = about
     const owner = `${realServers.length > 0 ? `${joinWords(realServers, 3)} in ` : ''}${joinWords(services, 3) || 'the IPVS table'}`

@@ -25,7 +25,10 @@ export interface RebootOutcome {
   readonly startsKeepalived: boolean
 }
 
-/** Judges whether a host comes back as it is. `host` is its name in the layout. */
+/**
+ * Judges whether a host comes back as it is. `host` is its name in the layout, and `heard` the response of its agent.
+ * Each fact in it is something that the cluster needs. A boot has it `restored` or `lost`, or nothing that restores it was found.
+ */
 export function judgeRebootOutcome(
   cluster: Cluster,
   host: string,
@@ -86,27 +89,28 @@ interface Rebooted {
 }
 
 /** The kinds whose facts all have the same remedy, unless there is an obstacle. */
-const joined: readonly BootFact['kind'][] = ['setting', 'vip', 'mark', 'filter']
+const kindsWithOneRemedy: readonly BootFact['kind'][] = ['setting', 'vip', 'mark', 'filter']
 
 /**
  * Reports what a boot does not restore, with one concern for each cause: a script that cannot run loses the VIP and its
  * settings together.
  */
 function judgeLosses(answer: BootAnswer, rebooted: Rebooted, startsKeepalived: boolean): Concern[] {
-  const open = answer.facts.filter(({ effect }) => effect !== 'restored')
-  if (open.length === 0) return []
+  const unrestored = answer.facts.filter(({ effect }) => effect !== 'restored')
+  if (unrestored.length === 0) return []
   const findImpact = makeImpactFinder(answer.facts, rebooted, startsKeepalived)
-  return groupAlike(open, ({ kind, name, effect, obstacle, hiddenBy }) =>
+  return groupAlike(unrestored, ({ kind, name, effect, obstacle, hiddenBy }) =>
     JSON.stringify([
       effect,
       hiddenBy,
       obstacle?.reason === 'run time'
         ? [kind, obstacle.detail]
-        : (obstacle ?? (joined.includes(kind) ? kind : [kind, name])),
+        : (obstacle ?? (kindsWithOneRemedy.includes(kind) ? kind : [kind, name])),
     ]),
   ).map(facts => judgeGroup(facts, facts.map(findImpact).find(Boolean), answer, rebooted))
 }
 
+/** Returns the concern for facts with one cause. `impact` describes how their loss affects clients, if it does. */
 function judgeGroup(
   facts: NonEmpty<BootFact>,
   impact: string | undefined,
@@ -114,6 +118,7 @@ function judgeGroup(
   { host, model }: Rebooted,
 ): Concern {
   const [first] = facts
+  // `hiddenBy` is the index of an unread source that may restore the fact.
   const gap = first.hiddenBy === undefined ? undefined : answer.gaps[first.hiddenBy]
   const isHidden: boolean = gap !== undefined || first.obstacle?.reason === 'unknown restart policy'
   const isCertain: boolean = first.effect === 'lost'
@@ -143,7 +148,7 @@ function* adviseOnLinks(facts: readonly BootFact[], { cluster, host, model }: Re
     ({ kind, name, type = '' }) =>
       kind === 'interface' &&
       /^(?:bond|team|bridge)$/.test(type) &&
-      // Without the candidates, the description lacks the delays too.
+      // `candidate` shows that the description is complete. A shortened one lacks the delays too.
       model.instances.some(
         instance => instance.candidate !== undefined && instance.interface?.value === name,
       ),
@@ -170,10 +175,10 @@ function makeImpactFinder(
 ): ImpactFinder {
   const { cluster, host, model } = rebooted
   const ofKind = Object.groupBy(all, ({ kind }) => kind)
-  const returns = ({ effect }: BootFact): boolean => effect !== 'lost'
+  const mayReturn = ({ effect }: BootFact): boolean => effect !== 'lost'
   // Without its service, a real server fails its health checks.
-  const getsClients: boolean = ofKind.service?.some(returns) ?? true
-  const hasVip: boolean = ofKind.vip?.some(returns) ?? false
+  const getsClients: boolean = ofKind.service?.some(mayReturn) ?? true
+  const hasVip: boolean = ofKind.vip?.some(mayReturn) ?? false
   const tunnels = new Set(ofKind.vip?.map(({ device }) => device))
   const isDirector: boolean = ofKind.keepalived !== undefined
   const isRealServer: boolean =
@@ -190,6 +195,7 @@ function makeImpactFinder(
     if (kind === 'vip' || kind === 'gateway' || isOnPath)
       return getsClients ? `the clients that ${senders} there get no answer` : undefined
     const isProgram: boolean = (kind === 'service' && !isRealServer) || name.endsWith('.ip_nonlocal_bind')
+    // keepalived does not notice these losses. A `filter` named `TCP 80 to 192.0.2.10` opens the firewall for clients.
     const isUnnoticed: boolean =
       kind === 'mark' ||
       (kind === 'filter' && / (?:to|between) /.test(name)) ||

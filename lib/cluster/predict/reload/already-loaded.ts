@@ -19,7 +19,7 @@ import { aboutServices, checkDrift, makeGap, nameServices } from '../sentences.t
 import { listDoubts, listGaps } from './gaps.ts'
 import { isStopped, type PendingReload } from './pending.ts'
 
-/** True if keepalived has already loaded the new file. */
+/** True if keepalived runs, and has already loaded the new file. A comparison of `only the model` is too coarse to prove that. */
 export function isAlreadyLoaded(
   { plan, mistakes, loaded, source, host }: PendingReload,
   cluster: Cluster,
@@ -36,6 +36,10 @@ export function isAlreadyLoaded(
   )
 }
 
+/**
+ * Predicts that nothing changes, with the concerns that the cluster has anyway.
+ * `file` is undefined if the new files are those on the director. `source.next` is set if those on its disk are not loaded.
+ */
 export function confirmAlreadyLoaded(pending: PendingReload, cluster: Cluster): Prediction {
   const { host, file, plan, source, loaded, waiting } = pending
   const { table } = findSimulated(cluster.situation, host) ?? {}
@@ -80,9 +84,9 @@ function* judgeTable({ host, plan, loaded }: PendingReload, table: readonly Tabl
   const pools = plan.services.flatMap(({ before }) => before ?? [])
   const configured = new Set(keysOf(pools))
   // With nftables_ipvs, keepalived makes services of its own.
-  const left =
+  const unconfigured =
     loaded.model.global.nftablesIpvsStart === undefined ? table.filter(({ key }) => !configured.has(key)) : []
-  const all = [...pools.filter(differsFromFile), ...left]
+  const all = [...pools.filter(differsFromFile), ...unconfigured]
   if (all.length === 0) return
   yield {
     rule: 'kernel-differs',
@@ -94,6 +98,9 @@ function* judgeTable({ host, plan, loaded }: PendingReload, table: readonly Tabl
   }
 }
 
+/**
+ * True if the kernel has a virtual server otherwise than its block says. A member without `real` is not a configured real server.
+ */
 function differsFromFile({ block, isMissing, scheduler, members }: SimulatedPool): boolean {
   if (isMissing) return !block.haSuspend
   const differs = ({ real, weight, isSorry }: SimulatedServer): boolean =>

@@ -8,7 +8,11 @@ import type { PendingReload } from './pending.ts'
 import { effects } from './simulation/effects.ts'
 import type { Edit } from './simulation/plan.ts'
 
-/** Lists the changes that a reload makes, worst first. */
+/**
+ * Lists the changes that a reload makes, worst first. The mistakes that make keepalived refuse the file or exit come first.
+ * With reload_check_config, a failed test refuses the file (`test fails`). If only the new file has it, keepalived exits
+ * (`strict`).
+ */
 export function listReloadChanges({ plan, mistakes, testFailure }: PendingReload): PredictedChange[] {
   const causes =
     plan.result === 'strict' || plan.result === 'test fails'
@@ -19,6 +23,7 @@ export function listReloadChanges({ plan, mistakes, testFailure }: PendingReload
   return [...causes.map(({ text }) => ({ effect, subject: text })), ...edits.map(describeEdit)]
 }
 
+/** Describes one edit. An entry is `[keyword, value, checksum of the hidden words, block]`. A line of a list has no keyword. */
 export function describeEdit({ effect, within, before, after }: Edit): PredictedChange {
   const blocks = within.map(formatEntry).toReversed()
   const [line] = [...after, ...before]

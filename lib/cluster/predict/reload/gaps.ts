@@ -12,10 +12,10 @@ import { hasKeyword, type PendingReload } from './pending.ts'
 import type { Edit } from './simulation/plan.ts'
 import { isReplacedBySorry } from './simulation/services.ts'
 
-const script =
+const scriptKeyword =
   /^(?:vrrp_script|script|misc_path|MISC_CHECK|notify(?:_(?:master|backup|fault|stop|up|down)\w*)?|quorum_(?:up|down))$/
 
-/** Returns the unknowns that could change the verdict. */
+/** Returns the unknowns that could change the verdict. `only the model`: the single lines of one file are unknown. */
 export function* listDoubts({
   host,
   plan,
@@ -39,6 +39,10 @@ export function* listDoubts({
   }
 }
 
+/**
+ * Returns what the prediction assumes about a reload. Unlike a doubt, a gap changes no state.
+ * `whole` is only set for a file that was read on this host, and `waiting` if the new file is on the director already.
+ */
 export function* listGaps({ host, plan, loaded, next, waiting, source }: PendingReload): Generator<Gap> {
   const checkThere = fix(`Copy the file to ${host}, and run there`, 'check_keepalived_config -f FILE')
   const used = new Set(namesOf(loaded.whole?.interfaces ?? []))
@@ -62,7 +66,7 @@ export function* listGaps({ host, plan, loaded, next, waiting, source }: Pending
       'keepalived ends if an interface is missing',
       checkThere,
     )
-  if (hasNew(plan.edits, script))
+  if (hasNew(plan.edits, scriptKeyword))
     yield makeGap(
       `the new or changed scripts on ${host}`,
       'the prediction assumes that they succeed',
@@ -77,7 +81,7 @@ export function* listGaps({ host, plan, loaded, next, waiting, source }: Pending
 
 /** Reports new scripts that cannot run. The agent checks the files on its disk, so it knows their scripts before the reload. */
 export function judgeScripts({ host, plan, waiting }: PendingReload, { problems }: Cluster): Concern[] {
-  if (waiting === undefined || !hasNew(plan.edits, script)) return []
+  if (waiting === undefined || !hasNew(plan.edits, scriptKeyword)) return []
   return problems
     .filter(problem => problem.host === host && problem.check === 'check_keepalived_config')
     .filter(({ rule }) => hasTrait(rule, 'script cannot run'))
@@ -92,6 +96,7 @@ export function judgeScripts({ host, plan, waiting }: PendingReload, { problems 
     }))
 }
 
+/** True if an edit adds or changes a line with this keyword, or a line of a list with this keyword. */
 function hasNew(edits: readonly Edit[], keyword: RegExp): boolean {
   return edits.some(
     ({ within, after }) =>

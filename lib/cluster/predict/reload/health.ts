@@ -43,6 +43,7 @@ export interface HealthCheckTrial {
   readonly checker: KnownChecker
 }
 
+/** Lists the new and changed health checks of each real server, with one trial for each page of an HTTP check. */
 export function listTrials(pending: PendingReload): HealthCheckTrial[] {
   const servers = new Map(
     pending.plan.services.flatMap(service =>
@@ -55,6 +56,7 @@ export function listTrials(pending: PendingReload): HealthCheckTrial[] {
   )
 }
 
+/** Sorts the real servers by their trials. One only counts as passed if all its trials have passed on the director itself. */
 export function summarizeTrials(
   trials: readonly (HealthCheckTrial & { readonly result: TrialResult })[],
   { host, file }: PendingReload,
@@ -87,8 +89,10 @@ export function summarizeTrials(
 }
 
 /**
- * Returns a function that restores the request of a health check, which the plan lacks.
- * From a description, that only works if the check has nothing but its page and a usual status.
+ * Returns a function that restores the request (`question`) of a health check, which the plan lacks. A local file has it
+ * (`whole`).
+ * From a description, it guesses one page with a usual status, and accepts the guess if its checksum equals `edition`.
+ * A path that ends in `?` has lost a possibly secret part, and cannot be restored.
  */
 function completeCheckers({
   next: { model, whole },
@@ -123,8 +127,8 @@ function splitPages(checker: KnownChecker): KnownChecker[] {
 }
 
 /**
- * Returns the failure that the agent of the director has found itself.
- * It repeats the checks of the real servers that its files have, but its table lacks.
+ * Returns the failure that the agent of the director has found itself, if the new file is already there (`waiting`).
+ * Its check_ipvs_drift runs the health checks of the real servers that its files have, but its table lacks.
  */
 export function findOwnResult(
   address: string,

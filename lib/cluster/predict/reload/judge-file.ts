@@ -24,7 +24,11 @@ function explain({ rule, text, actions, place }: Mistake, host: string) {
   return { because: text, actions, location: place, about: { host }, values: { rule } }
 }
 
-/** Explains why keepalived does not run with the new file after the reload. */
+/**
+ * Explains why keepalived does not run with the new file. `held` are the VIPs that the director has.
+ * It exits at a `fatal` mistake, and at any mistake if the new file has reload_check_config (`strict`).
+ * It keeps the loaded file if a reload cannot change a setting (`refused`), or if the test of that keyword fails.
+ */
 export function judgeRejection(
   { host, plan, mistakes, testFailure }: PendingReload,
   held: readonly string[],
@@ -58,6 +62,7 @@ export function judgeRejection(
   return [{ ...refusal, ...explain(cause, host), text: `${text}. Its next start may fail too`, because }]
 }
 
+/** Reports the new mistakes of a file that keepalived loads all the same. */
 export function judgeMistakes({ host, loaded, mistakes }: PendingReload): Concern[] {
   return mistakes.flatMap((mistake): Concern | [] => {
     const rule = findConfigRule(mistake.rule)
@@ -68,7 +73,7 @@ export function judgeMistakes({ host, loaded, mistakes }: PendingReload): Concer
   })
 }
 
-/** True if a mistake costs the director whole blocks, or all clients of a service. */
+/** True if a mistake affects all clients of a service, the whole IPVS table, or more than its own block (`leavesBlock`). */
 function isRuinous({ clients, leavesBlock, breaks }: ConfigRule): boolean {
   return clients === 'all fail' || leavesBlock === true || breaks?.includes('table') === true
 }

@@ -47,8 +47,8 @@ export function judgeNewAddresses(
 }
 
 /**
- * Reports new servers to which the director cannot forward with their method.
- * Their health checks pass all the same, and they may be ready.
+ * Reports new servers to which the director cannot forward: NAT without IP forwarding, or DR through a router.
+ * Their health checks pass all the same. A server on the director, or one that already gets such clients, is skipped.
  */
 export function judgeNewMethods(
   all: readonly Readiness[],
@@ -59,14 +59,17 @@ export function judgeNewMethods(
     const obstacle = server.isLocal || server.servesAlready ? undefined : findObstacle(server, host, cluster)
     return obstacle ? { ...server, obstacle, isFelt: isActive(server.service) } : []
   })
-  return groupAlike(found, ({ obstacle, isFelt }) => `${obstacle.because} ${isFelt}`).map(same => {
-    const [{ obstacle, isFelt }] = same
+  return groupAlike(
+    found,
+    ({ obstacle, isFelt: hasClientsNow }) => `${obstacle.because} ${hasClientsNow}`,
+  ).map(same => {
+    const [{ obstacle, isFelt: hasClientsNow }] = same
     const services = same.map(({ service }) => service)
     const servers: string[] = uniq(addressesOf(same))
     return {
       rule: 'service-would-fail',
-      state: isFelt ? 'CRITICAL' : 'WARNING',
-      text: `${isFelt ? '' : `after a failover to ${host}, `}clients of ${nameServices(services)} get no answer from ${joinWords(servers, 3)}`,
+      state: hasClientsNow ? 'CRITICAL' : 'WARNING',
+      text: `${hasClientsNow ? '' : `after a failover to ${host}, `}clients of ${nameServices(services)} get no answer from ${joinWords(servers, 3)}`,
       about: aboutServices(services, host, servers),
       ...obstacle,
     }
@@ -114,11 +117,11 @@ const igmpReports: string = 'net.ipv4.igmp_link_local_mcast_reports'
  */
 export function judgeVirtualMacs(
   host: string,
-  courses: readonly VipFailoverResult[],
+  moves: readonly VipFailoverResult[],
   cluster: Cluster,
 ): Concern[] {
   const { igmpSenders = [] } = cluster.findDirector(host) ?? {}
-  const vips: string[] = listDivertedVips(igmpSenders, host, courses, cluster)
+  const vips: string[] = listDivertedVips(igmpSenders, host, moves, cluster)
   if (vips.length === 0) return []
   return [
     {
@@ -132,17 +135,16 @@ export function judgeVirtualMacs(
   ]
 }
 
+/** Returns a gap if it is unknown whether the firewall lets IGMP with the virtual MAC out. See judgeVirtualMacs(). */
 export function listUntriedVirtualMacs(
   host: string,
-  courses: readonly VipFailoverResult[],
+  moves: readonly VipFailoverResult[],
   cluster: Cluster,
 ): Gap[] {
   const director = cluster.findDirector(host)
   if (director === undefined || director.igmpSenders !== undefined || cluster.isFilesOnly) return []
   const instances: string[] = director.model.instances.flatMap(({ name, useVmac }) => (useVmac ? name : []))
-  const vips: string[] = listDivertedVips(instances, host, courses, cluster).filter(
-    vip => familyOf(vip) === 4,
-  )
+  const vips: string[] = listDivertedVips(instances, host, moves, cluster).filter(vip => familyOf(vip) === 4)
   if (vips.length === 0) return []
   const subject: string = `whether ${host} diverts packets for ${joinWords(vips, 3)} by IGMP with the virtual MAC`
   return [makeGap(subject, 'its agent has not read the whole firewall')]
@@ -152,13 +154,13 @@ export function listUntriedVirtualMacs(
 function listDivertedVips(
   instances: readonly string[],
   host: string,
-  courses: readonly VipFailoverResult[],
+  moves: readonly VipFailoverResult[],
   { settings }: Cluster,
 ): string[] {
   if (instances.length === 0) return []
   if (settings.list(host, 'sysctl').some(({ name, value }) => name === igmpReports && value === '0'))
     return []
-  return courses.flatMap(({ instance, vips, after }) =>
+  return moves.flatMap(({ instance, vips, after }) =>
     instances.includes(instance) && after.length > 0 && !after.includes(host) ? vips : [],
   )
 }

@@ -29,9 +29,13 @@ interface ReloadingDirector {
 
 type Group = readonly [Readiness, ...Readiness[]]
 
+/**
+ * Returns concerns for the problems of the new servers, and for those whose readiness is unknown (`doubt`).
+ * With files alone, no host was asked, so such a doubt is only a gap.
+ */
 export function judgeNewServers(
   all: readonly Readiness[],
-  loader: ReloadingDirector,
+  director: ReloadingDirector,
   { isFilesOnly }: Cluster,
 ): Pick<Prediction, 'concerns' | 'notes' | 'unseen'> {
   const failing = new Set(namesOf(all.filter(({ problems }) => problems.some(isHarmful))))
@@ -39,9 +43,9 @@ export function judgeNewServers(
     all.filter(({ name, doubt }) => doubt !== undefined && !failing.has(name)),
     ({ name }) => name,
   )
-  const problems: Concern[] = judgeProblems(all, loader)
+  const problems: Concern[] = judgeProblems(all, director)
   if (isFilesOnly) return { concerns: problems, notes: [], unseen: doubted.map(describeGap) }
-  const concerns: Concern[] = [...problems, ...doubted.map(each => reportDoubt(each, loader))]
+  const concerns: Concern[] = [...problems, ...doubted.map(each => reportDoubt(each, director))]
   return { concerns, notes: [...describeProofs(all)], unseen: [] }
 }
 
@@ -49,15 +53,15 @@ function isHarmful({ state, clients }: SentProblem): boolean {
   return state === 'CRITICAL' || clients === 'some fail' || clients === 'all fail'
 }
 
-function judgeProblems(all: readonly Readiness[], loader: ReloadingDirector): Concern[] {
+function judgeProblems(all: readonly Readiness[], director: ReloadingDirector): Concern[] {
   const found = all.flatMap(({ server, name, problems }) =>
-    problems.map(problem => ({ server, name, problem, delay: findDelay(server, loader) })),
+    problems.map(problem => ({ server, name, problem, delay: describePrecondition(server, director) })),
   )
   const alike = groupAlike(found, ({ name, problem, delay }) => `${name} ${problem.text} ${delay}`)
   return alike.map(same => {
     const [{ name, problem, delay }] = same
     const services = same.map(({ server }) => server.service)
-    // The check takes a server without its service and its VIP for one that gets no clients.
+    // A missing service or VIP (`absence`) is mild for the check, which expects no clients there. A new server does get them.
     const affects: boolean = isHarmful(problem) || hasTrait(problem.rule as RuleId, 'absence')
     const text: string = affects
       ? `${delay}clients of ${nameServices(services)} go to ${name}, which is not ready for them`
@@ -68,14 +72,17 @@ function judgeProblems(all: readonly Readiness[], loader: ReloadingDirector): Co
       text,
       because: describeProblem(problem, name),
       actions: listFixes(problem).map((fix, at) => (at === 0 ? addHost(fix, name) : elsewhere(fix))),
-      about: aboutServices(services, loader.host, uniq(same.map(({ server }) => server.address))),
+      about: aboutServices(services, director.host, uniq(same.map(({ server }) => server.address))),
       values: { rule: problem.rule },
     }
   })
 }
 
 /** Returns the words for what must happen before clients go to a new server. Empty if they go there at once. */
-function findDelay({ service, member }: NewServer, { host, isActive, health }: ReloadingDirector): string {
+function describePrecondition(
+  { service, member }: NewServer,
+  { host, isActive, health }: ReloadingDirector,
+): string {
   const { real, isSorry } = member
   if (!isActive(service)) return `after a failover to ${host}, `
   if (isSorry) return isServing(member) ? '' : 'when the real servers fail, '
@@ -84,6 +91,7 @@ function findDelay({ service, member }: NewServer, { host, isActive, health }: R
   return waits || !isServing(member) ? 'when its health check passes, ' : ''
 }
 
+/** Writes the sentence of a problem with the name of its host, and without its forecast. */
 function describeProblem({ phrase, text }: SentProblem, name: string): string {
   const whole = phrase ?? text
   const namesHost: boolean = typeof whole === 'object' && whole.parts.some(part => Object(part).of === 'host')

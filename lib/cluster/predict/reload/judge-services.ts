@@ -56,7 +56,11 @@ interface Group {
 
 type SharedConcerns = Generator<SharedConcern>
 
-export function judgeServices(setting: ReloadContext): Concern[] {
+/**
+ * Runs each judge on each virtual server, and merges equal findings. `before` and `after` of a service are its pool with the
+ * loaded and with the new file. `before` is absent for a new service, and `after` for a removed one.
+ */
+export function judgeServices(context: ReloadContext): Concern[] {
   const judges = [
     judgeRemoval,
     judgeOutcome,
@@ -66,8 +70,8 @@ export function judgeServices(setting: ReloadContext): Concern[] {
     judgeHealth,
     judgeManualChanges,
   ]
-  const findings = setting.plan.services.flatMap(service =>
-    judges.flatMap(judge => [...judge(service, setting)].map(concern => ({ ...concern, service }))),
+  const findings = context.plan.services.flatMap(service =>
+    judges.flatMap(judge => [...judge(service, context)].map(concern => ({ ...concern, service }))),
   )
   return groupAlike(findings, ({ rule, state, kind }) => JSON.stringify([rule, state, kind])).map(all => {
     const [{ rule, state, mark, describe }] = all
@@ -75,27 +79,27 @@ export function judgeServices(setting: ReloadContext): Concern[] {
     const members = all.flatMap(each => each.members ?? [])
     const servers = listServerAddresses(members)
     const words = describe({ services: nameServices(plans), servers: joinWords(servers, 3), members, plans })
-    const about = aboutServices(plans, setting.host, servers)
-    return { rule, state, ...words, location: mark && placeOf(mark, setting), about }
+    const about = aboutServices(plans, context.host, servers)
+    return { rule, state, ...words, location: mark && placeOf(mark, context), about }
   })
 }
 
-/** Returns the services whose real servers change, on the director that has their clients. */
-export function listCourses(setting: ReloadContext): PredictedServiceImpact[] {
-  return setting.plan.services.flatMap((service): PredictedServiceImpact | [] => {
+/** Returns the impact on each service whose outcome or real servers change, if this director has its clients. */
+export function listCourses(context: ReloadContext): PredictedServiceImpact[] {
+  return context.plan.services.flatMap((service): PredictedServiceImpact | [] => {
     const { key, vip, before, after } = service
     const old = before && predictOutcome(before)
     const result =
       after === undefined
         ? ({ after: [], outcome: 'missing' } as const)
-        : predictOutcome(applyFailingChecks(after, setting).pool)
+        : predictOutcome(applyFailingChecks(after, context).pool)
     const leaving = listLeaving(service)
     const isSame =
       old?.outcome === result.outcome && `${old.after.toSorted()}` === `${result.after.toSorted()}`
-    if (!setting.isActive(service) || (isSame && leaving.length === 0)) return []
-    const broken = setting.isLive ? countOpen(leaving) : undefined
+    if (!context.isActive(service) || (isSame && leaving.length === 0)) return []
+    const broken = context.isLive ? countOpen(leaving) : undefined
     const earlier = { before: old?.after ?? [], was: old?.outcome }
-    return { key, vip, director: setting.host, ...earlier, ...result, broken }
+    return { key, vip, director: context.host, ...earlier, ...result, broken }
   })
 }
 
@@ -113,6 +117,7 @@ function listLeaving({ before, after, removed }: ServicePlan): readonly Simulate
   return after === undefined ? (before?.members ?? []) : removed
 }
 
+/** Counts the established connections, or all entries of IPVS if it is unknown which are established. */
 function countUse(members: readonly SimulatedServer[]): number {
   return countOpen(members) ?? sumBy(members, ({ entries }) => entries)
 }
@@ -148,10 +153,10 @@ function* judgeRemoval(service: ServicePlan, { isActive, isLive, host }: ReloadC
   yield { rule: 'service-would-be-removed', state: isUsed ? 'CRITICAL' : 'WARNING', describe }
 }
 
-function* judgeOutcome(service: ServicePlan, setting: ReloadContext): SharedConcerns {
+function* judgeOutcome(service: ServicePlan, context: ReloadContext): SharedConcerns {
   const { before, after } = service
   if (after === undefined) return
-  const { pool, quorum: later } = applyFailingChecks(after, setting)
+  const { pool, quorum: later } = applyFailingChecks(after, context)
   const quorum = service.quorum ?? later
   const { outcome } = predictOutcome(pool)
   const isNew = before === undefined || predictOutcome(before).outcome !== outcome || outcome === 'unknown'
@@ -160,13 +165,13 @@ function* judgeOutcome(service: ServicePlan, setting: ReloadContext): SharedConc
   const cause =
     outcome === 'some refused' || outcome === 'unknown' ? pool.scheduler : quorum?.weight ? quorum : undefined
   const [because, action] = explainImpact(cause, outcome !== 'unknown')
-  const isActive = setting.isActive(service)
+  const isActive = context.isActive(service)
   // A new service has no clients yet.
-  const isFelt = isActive && impact !== undefined && before !== undefined
-  const state = !isFelt ? 'WARNING' : outcome === 'unknown' ? 'UNKNOWN' : 'CRITICAL'
+  const affectsClients = isActive && impact !== undefined && before !== undefined
+  const state = !affectsClients ? 'WARNING' : outcome === 'unknown' ? 'UNKNOWN' : 'CRITICAL'
   const describe = ({ services }: Group) => ({
     text: impact
-      ? `${isActive ? '' : `after a failover to ${setting.host}, `}${impact.tell(services)}`
+      ? `${isActive ? '' : `after a failover to ${context.host}, `}${impact.tell(services)}`
       : `the quorum of ${services} is lost, although clients are still served`,
     because,
     actions: [fix(action)],
@@ -192,8 +197,8 @@ function explainImpact(
   ]
 }
 
-/** The approximate seconds that a failover takes. */
-const usualGap = 5
+/** The approximate seconds that a failover takes. A longer wait for the first health check is CRITICAL. */
+const failoverSeconds = 5
 
 /** Reports the outage if all real servers are new and have alpha. They wait for their first check, but the old ones go at once. */
 function* judgeAdmission(service: ServicePlan, { isActive }: ReloadContext): SharedConcerns {
@@ -210,10 +215,11 @@ function* judgeAdmission(service: ServicePlan, { isActive }: ReloadContext): Sha
       'keepalived takes all its real servers for new, and with alpha they must pass their checks first',
     actions: [fix('Add the new real servers with one reload and remove the old ones later, or lower warmup')],
   })
-  const state = max > usualGap ? 'CRITICAL' : 'WARNING'
+  const state = max > failoverSeconds ? 'CRITICAL' : 'WARNING'
   yield { rule: 'servers-would-wait', state, kind: seconds, members, mark: after?.block.mark, describe }
 }
 
+/** Warns about the open connections of the real servers that the reload removes. */
 function* judgeDeparture(service: ServicePlan, { isActive, isLive }: ReloadContext): SharedConcerns {
   // A UDP flow is never established.
   const isUdp = service.before !== undefined && hasFlows(service.before) && !isDnsServiceKey(service.key)
@@ -236,8 +242,8 @@ function describeWait(members: readonly SimulatedServer[]): string {
 const addAlpha = fix('Add alpha to the virtual server, so that a real server must pass its checks first')
 
 /**
- * Warns if a changed health check brings back a server that is down.
- * Servers that pass the new check are left out: it may only have been too strict.
+ * Warns if a changed health check brings back a server that is down (`returns`).
+ * Servers on which the new check was tried are left out: they are healthy, or judgeHealth() reports them.
  */
 function* judgeReturn(service: ServicePlan, { isActive, health }: ReloadContext): SharedConcerns {
   const isDoubtful = ({ returns, real }: ServerPlan) =>
@@ -254,20 +260,25 @@ function* judgeReturn(service: ServicePlan, { isActive, health }: ReloadContext)
   yield { rule: 'dead-server-would-return', state: 'WARNING', kind: isCertain, members, mark, describe }
 }
 
+/** Reports the real servers whose new health check has failed in a trial. */
 function* judgeHealth(service: ServicePlan, { isActive, health, host }: ReloadContext): SharedConcerns {
   for (const member of service.servers) {
     const { real, isNew, returns, untried } = member
     const failure = health.failures.get(real)
     if (failure === undefined || (!member.isAlive && returns === undefined)) continue
     const { text, isFromDirector } = failure
-    const isTrusted = (isNew && !hasAlpha(member)) || returns === 'surely'
-    const isAffecting = isTrusted && isServing(member) && isActive(service) && service.before !== undefined
+    const isUsedUnchecked = (isNew && !hasAlpha(member)) || returns === 'surely'
+    const isAffecting =
+      isUsedUnchecked && isServing(member) && isActive(service) && service.before !== undefined
     const describe = ({ services, servers, members }: Group) => ({
       text: isAffecting
         ? `some clients of ${services} go to ${servers} ${describeWait(members)}, although it fails its health check`
         : `${host} ${isFromDirector ? 'does' : 'may'} not use ${servers} for ${services}`,
       because: `the ${isNew ? '' : 'changed '}check fails from ${isFromDirector ? host : `this host (not run on ${host})`}: ${text}`,
-      actions: [fix('Repair the real server, or correct its health check'), ...(isTrusted ? [addAlpha] : [])],
+      actions: [
+        fix('Repair the real server, or correct its health check'),
+        ...(isUsedUnchecked ? [addAlpha] : []),
+      ],
     })
     const state = isAffecting && isFromDirector ? 'CRITICAL' : 'WARNING'
     const kind = [isAffecting, text]

@@ -103,6 +103,7 @@ export function listNewServers(
   })
 }
 
+/** Lists the servers of a pool that may get clients after the reload, and did not get them in the same way before. */
 function listNewMembers(
   after: SimulatedPool,
   before: SimulatedPool | undefined,
@@ -112,7 +113,7 @@ function listNewMembers(
     const { method, port } = findEntry(member, pool) ?? {}
     return `${member.address} ${method} ${method === 'NAT' && port} ${member.isSorry}`
   }
-  // With weight 0 in the table, somebody has drained it with ipvsadm.
+  // Without inhibit_on_failure, weight 0 in the table means that somebody has drained the server with ipvsadm.
   const hadClients = (member: SimulatedServer): boolean =>
     mayGetClients(member) && !(member.weight === 0 && member.real?.inhibitOnFailure === false)
   const old = new Set(before?.members.filter(hadClients).map(member => identify(member, before)))
@@ -151,6 +152,9 @@ function changesTunnel(
   )
 }
 
+/**
+ * Returns the tunnel of a server. Only a file that was read on this host (`whole`) shows it, with its blocks in the same order.
+ */
 function findTunnel(
   { real }: SimulatedServer,
   { block }: SimulatedPool,

@@ -59,6 +59,10 @@ export interface Files {
   readonly copy: ReloadSide | undefined
 }
 
+/**
+ * Finds the loaded and the new configuration of `source`, and compares them. If one is unknown, it returns the reason.
+ * `description.edited` describes the files on disk while keepalived uses older ones.
+ */
 export function findPending(
   request: ReloadRequest,
   source: Director,
@@ -67,7 +71,7 @@ export function findPending(
 ): PendingReload | UnpredictableReload {
   const { host } = request
   const { description, silence } = source
-  const obscure = (
+  const makeUnpredictable = (
     because: string,
     actions: readonly Action[],
     next?: ReloadSide,
@@ -80,16 +84,19 @@ export function findPending(
   const onDisk = description && (description.edited ?? description)
   const loaded = description === undefined ? copy : source.isCurrent && toSide(description, host)
   if (loaded === undefined)
-    return obscure(describeSilence(host, silence), silence?.hint ?? [findCause], given)
+    return makeUnpredictable(describeSilence(host, silence), silence?.hint ?? [findCause], given)
   const next = given ?? (onDisk && toSide(onDisk, host)) ?? loaded
-  const hole = next.mistakes?.find(mistake => isHole(mistake, loaded))
-  if (hole !== undefined) return obscure(hole.text, hole.actions, undefined, hole.place)
+  const unreadPart = next.mistakes?.find(mistake => hidesPartOfFile(mistake, loaded))
+  if (unreadPart !== undefined)
+    return makeUnpredictable(unreadPart.text, unreadPart.actions, undefined, unreadPart.place)
   const compared = compareSides(loaded, next, findSimulated(cluster.situation, host))
   if (description?.loaded === 'no' && description.edited === undefined) {
-    const isThere = compared.plan.edits.length === 0
-    const what = isThere ? `the new file is on ${host}, but keepalived has` : `keepalived on ${host} has`
-    const because = `${what} ${description.refusedFor ? 'refused' : 'not loaded'} ${isThere ? 'it' : 'its edited file'}. The loaded one is unknown`
-    return obscure(because, listStepsToLoad(request, cluster), next)
+    const isNewFileOnDirector = compared.plan.edits.length === 0
+    const what = isNewFileOnDirector
+      ? `the new file is on ${host}, but keepalived has`
+      : `keepalived on ${host} has`
+    const because = `${what} ${description.refusedFor ? 'refused' : 'not loaded'} ${isNewFileOnDirector ? 'it' : 'its edited file'}. The loaded one is unknown`
+    return makeUnpredictable(because, listStepsToLoad(request, cluster), next)
   }
   const { edited } = description ?? {}
   const isWaiting =
@@ -136,7 +143,7 @@ function toSide({ model, outline, mistakes }: Description, host: string): Reload
  * True if a mistake means that a part of the new file is unknown.
  * An include pattern without a match is harmless if the loaded file has it too.
  */
-function isHole({ rule }: Mistake, loaded: ReloadSide): boolean {
+function hidesPartOfFile({ rule }: Mistake, loaded: ReloadSide): boolean {
   if (rule !== 'include-not-seen') return findConfigRule(rule)?.state === 'UNKNOWN'
   return !loaded.mistakes?.some(mistake => mistake.rule === rule || mistake.rule === 'include-no-match')
 }
@@ -149,7 +156,7 @@ export function preventsStart({ isFatal, rule }: Mistake): boolean {
   return isFatal || rule === 'interface-made-later'
 }
 
-/** Returns the first reason why `keepalived -t` fails. A rule that this test does not report has `silence`. */
+/** Returns the first reason why `keepalived -t` fails. A rule with `silence` is a mistake that this test does not report. */
 export function findTestFailure(mistakes: readonly Mistake[], isInsecure: boolean): Mistake | undefined {
   const reported = mistakes.find(({ rule }) => {
     const known = findConfigRule(rule)
@@ -160,11 +167,12 @@ export function findTestFailure(mistakes: readonly Mistake[], isInsecure: boolea
   return { rule: 'script-security', text: 'the file has scripts, but no enable_script_security', actions }
 }
 
-const script = /^(?:script|misc_path|notify(?:_(?:master|backup|fault|stop|up|down)\w*)?|quorum_(?:up|down))$/
+const scriptKeyword =
+  /^(?:script|misc_path|notify(?:_(?:master|backup|fault|stop|up|down)\w*)?|quorum_(?:up|down))$/
 
 /** True if a file has scripts, but no enable_script_security. keepalived runs them, but its test fails. */
 function isInsecure(entries: Outline): boolean {
-  return hasKeyword(entries, script) && !hasKeyword(entries, /^enable_script_security$/)
+  return hasKeyword(entries, scriptKeyword) && !hasKeyword(entries, /^enable_script_security$/)
 }
 
 export function hasKeyword(entries: Outline, pattern: RegExp): boolean {
@@ -181,6 +189,7 @@ export function isStopped({ situation }: Cluster, host: string): boolean {
   return findSimulated(situation, host)?.keepalived === 'stopped'
 }
 
+/** Lists the VIPs of the instances that are MASTER on a director. */
 export function listHeld({ situation }: Cluster, host: string): string[] {
   const director = findSimulated(situation, host)
   return (director?.model.instances ?? []).flatMap(({ name, vips }) =>

@@ -29,13 +29,17 @@ import { isStopped, listHeld, type PendingReload, type UnpredictableReload } fro
 import { simulateReload } from './step.ts'
 
 export interface RequestedReloads {
+  /** The requests whose loaded or new configuration is unknown. */
   readonly obscure: readonly UnpredictableReload[]
   /** The requests whose files keepalived has already loaded. */
   readonly arrived: readonly PendingReload[]
   readonly reloads: readonly PlannedReload[]
 }
 
-/** Returns one prediction for each request: first those whose files are already loaded, then the others in their best order. */
+/**
+ * Returns one prediction for each request: first the unpredictable and the already loaded ones, then the others in their best
+ * order.
+ */
 export function predictReloads(
   cluster: Cluster,
   { obscure, arrived, reloads }: RequestedReloads,
@@ -49,6 +53,7 @@ export function predictReloads(
   ]
 }
 
+/** Lists the new files that were read on this host (`whole`), so that a location in them gets no host name. */
 function listOwnFiles({ host, file, next: { whole, model } }: PlannedReload): string[] {
   const files = whole === undefined ? [] : [file, ...model.instances.map(({ mark }) => mark.file)]
   return files.map(file => `${host}:${file}`)
@@ -72,6 +77,7 @@ function predictSequence(
   const [best] = rankOrders(reloads, cluster)
   const last = best?.played.at(-1)
   if (best === undefined || last === undefined) return []
+  // A detour stops the standbys first, if each order of plain reloads would cause a split brain.
   const detour = findDetour(best, cluster)
   const isUsable = isAllowed(best)
   const isLoaded = best.played.every(({ changes = [] }) =>
@@ -125,9 +131,10 @@ function judgeLaterFailures(cluster: Cluster, after: SimulatedCluster, isPartial
   )
   const worse = predictFailures({ ...cluster, situation: after }).flatMap(prediction => {
     const before = now.get(JSON.stringify(prediction.question))
-    // It is unknown whether it gets worse.
-    const isOpen = ({ state, values }: Concern) => state === 'UNKNOWN' && values?.hop === undefined
-    if (before !== undefined && stateOf(before) === 'UNKNOWN' && before.concerns.some(isOpen)) return []
+    // If the result before the reloads is unknown, and not just at one hop, nothing shows that it gets worse.
+    const isUnknownOverall = ({ state, values }: Concern) => state === 'UNKNOWN' && values?.hop === undefined
+    if (before !== undefined && stateOf(before) === 'UNKNOWN' && before.concerns.some(isUnknownOverall))
+      return []
     const isNew = ({ rule, state, isByDesign }: Concern) =>
       before === undefined
         ? !isByDesign

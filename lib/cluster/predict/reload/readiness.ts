@@ -59,7 +59,10 @@ export interface Readiness {
   readonly doubt?: string | undefined
 }
 
-/** Decides whether a new server is ready. `working` are the results of the servers behind NAT whose clients get responses. */
+/**
+ * Decides whether a new server is ready: it has the VIP, or with NAT a return path, and a program on each port.
+ * `working` are the results of other servers behind NAT whose clients get responses.
+ */
 export function findReadiness(
   server: NewServer,
   evidence: NewServerEvidence,
@@ -80,11 +83,12 @@ export function findReadiness(
   const problems = all.filter(({ state }) => state === 'WARNING' || state === 'CRITICAL')
   const unknown: string | undefined = all.find(({ state }) => state === 'UNKNOWN')?.text
   const unseen: string | undefined = unknown ?? findUnchecked(server, results, evidence) ?? path?.doubt
+  // A server that already gets such clients, or is the director itself, needs no proof of its VIP or return path.
   const isProven: boolean = server.servesAlready || server.isLocal
   const doubt = (isProven ? undefined : unseen) ?? doubtPorts(server, evidence)
   const known = { server, name, problems, isMaster: holdsVip(server, evidence) }
   if (doubt !== undefined) return isConfirmed ? { ...known, proof: 'user' } : { ...known, doubt }
-  // Only a part of the results counts for the director itself.
+  // For the director itself, isAbout() keeps only a part of the results, so they are no proof.
   return unseen === undefined && !server.isLocal ? { ...known, proof: 'agent' } : known
 }
 
@@ -92,12 +96,14 @@ function holdsVip({ method, vips }: NewServer, { held }: NewServerEvidence): boo
   return method !== 'NAT' && vips.some(vip => held.includes(vip))
 }
 
+/** Returns what a result has checked of this server's method and VIPs. */
 function listChecked({ method, vips }: NewServer, { observed }: CheckResult): CheckedVip[] {
   return (observed?.checked ?? []).filter(
     vip => vip.method === method && (method === 'NAT' || vips.includes(vip.vip ?? '')),
   )
 }
 
+/** True if a problem concerns the new service of this server, and not another VIP, address family or port. */
 function isAbout(server: NewServer, problem: SentProblem, result: CheckResult): boolean {
   const { method, vips, ports, isLocal } = server
   const { about = {}, values = {} } = problem
@@ -142,6 +148,7 @@ function doubtGuessedVip(problem: SentProblem, { vips, service, method }: NewSer
   return { ...problem, state: 'UNKNOWN', text }
 }
 
+/** Returns why the results do not cover the VIPs or the return path of the server, or undefined if they do. */
 function findUnchecked(
   server: NewServer,
   results: readonly CheckResult[],
@@ -167,6 +174,7 @@ function doubtPorts(server: NewServer, evidence: NewServerEvidence): string | un
   return closed.length === 0 ? undefined : `its agent has not found a program on ${namePorts(closed)}`
 }
 
+/** Lists the ports without a program. An agent with `isComplete` has checked each open port, so all others are closed. */
 function listClosedPorts(
   { ports, isLocal }: NewServer,
   { results, isComplete }: NewServerEvidence,
@@ -209,6 +217,7 @@ function judgeReturnPath(
     results.some(({ observed }) => observed?.usesGatewayVip) ||
     (own !== undefined && [...gateways, ...others].includes(own))
   if (isRouted || certain.some(breaksGateway)) return { problems: certain }
+  // All working servers use the expected gateway, so nothing suggests SNAT, and the other gateway is a fault.
   if (problems.some(mayUseSnat) && others.length > 0 && others.every(other => gateways.includes(other)))
     return {
       problems: problems.map(problem =>

@@ -10,7 +10,7 @@ export interface ServerCall {
   readonly gateway: readonly string[]
 }
 
-/** Returns the calls that check the new services of one host. VIPs with the same ports share one. */
+/** Returns the calls that check the new services of one host. VIPs with the same ports share one. Only NAT needs no VIP. */
 export function listServerCalls(servers: readonly NewServer[]): ServerCall[] {
   const uses = servers.flatMap(server => {
     const vips: readonly string[] = server.vips

@@ -58,6 +58,7 @@ export function simulateReload(
   const result = isStart ? findStartResult(reload) : plan.result
   const known: PlannedReload = { ...reload, plan: { ...plan, result } }
   const played = result === 'loaded' ? playLoad(known, cluster) : playRejection(known, cluster)
+  // Skip the mistakes that a concern of the simulation reports already.
   const mistakes = judgeMistakes(reload).filter(
     ({ values }) =>
       !played.concerns.some(concern => (concern.values?.rule ?? concern.values?.reason) === values?.rule),
@@ -82,7 +83,7 @@ export function simulateReload(
   }
 }
 
-/** Returns the result of starting keepalived with the new file. The loaded file does not count then. */
+/** Returns the result of a start with the new file. A failed test of reload_check_config then ends keepalived (`strict`). */
 function findStartResult({ mistakes, plan: { result } }: PlannedReload): ReloadPlan['result'] {
   if (mistakes.some(({ isFatal }) => isFatal)) return 'fatal'
   return result === 'strict' || result === 'test fails' ? 'strict' : 'loaded'
@@ -94,6 +95,7 @@ function* describeState({ host, waiting, health: { passed } }: PlannedReload): G
   if (passed.length > 0) yield `${withVerb(passed, 'passes', 'pass', 3)} the new health checks from ${host}`
 }
 
+/** Predicts a reload, or a start, in which keepalived accepts the new file. */
 function playLoad(reload: PlannedReload, cluster: Cluster): SimulatedPrediction {
   const { host, plan, next } = reload
   // The models of all directors must be comparable: descriptions have checksums instead of passwords.
@@ -103,12 +105,12 @@ function playLoad(reload: PlannedReload, cluster: Cluster): SimulatedPrediction 
   const played = assess(cluster, { kind: 'reload', host }, [{ kind: 'reloads', director: host, model }])
   const director = findSimulated(cluster.situation, host)
   const isActive = findActive(played.vips, host, cluster)
-  const setting: ReloadContext = { ...reload, isLive: director?.table !== undefined, isActive }
-  const courses = listCourses(setting)
+  const context: ReloadContext = { ...reload, isLive: director?.table !== undefined, isActive }
+  const impacts = listCourses(context)
   const pools = plan.services.flatMap(({ after }) =>
     after === undefined ? [] : applyFailingChecks(after, reload).pool,
   )
-  const own = new Set(keysOf(courses))
+  const own = new Set(keysOf(impacts))
   const { present = [], caused = [] } = Object.groupBy(played.concerns, ({ values }) =>
     values?.isPresent ? 'present' : 'caused',
   )
@@ -117,19 +119,19 @@ function playLoad(reload: PlannedReload, cluster: Cluster): SimulatedPrediction 
     outcome: `keepalived applies ${count(plan.edits.length, 'change')}; ${played.outcome}`,
     concerns: [
       ...caused.map(each => judgeIntended(each, reload, played, cluster)),
-      ...present.map(each => judgeRepair(each, setting, cluster)),
-      ...judgeServices(setting),
-      ...judgeNewAddresses(setting, cluster),
+      ...present.map(each => judgeRepair(each, context, cluster)),
+      ...judgeServices(context),
+      ...judgeNewAddresses(context, cluster),
       ...judgeVirtualMacs(host, played.vips, cluster),
       ...judgeEdits(reload),
       ...judgeScripts(reload, cluster),
     ],
     services: [
       ...played.services.filter(({ key, director }) => director !== host || !own.has(key)),
-      ...courses,
+      ...impacts,
     ],
     unseen: [...played.unseen, ...listUntriedVirtualMacs(host, played.vips, cluster)],
-    broken: countBroken([played, ...courses]),
+    broken: countBroken([played, ...impacts]),
     after: changeDirector(played.after, host, applyServices(director ?? {}, pools)),
   }
   return addNewServers(loaded, reload, cluster)
@@ -157,7 +159,7 @@ export function addNewServers(
  * If no instance has its VIP, any MASTER may have them, and so may a director without instances.
  */
 function findActive(
-  courses: readonly VipFailoverResult[],
+  moves: readonly VipFailoverResult[],
   host: string,
   cluster: Cluster,
 ): ReloadContext['isActive'] {
@@ -165,15 +167,15 @@ function findActive(
   const isHeld = ({ before, after }: VipFailoverResult) =>
     after.includes(host) || (after.length === 0 && before.includes(host))
   const held = new Map(
-    courses.flatMap(course => [course.instance, ...course.vips].map(name => [name, isHeld(course)] as const)),
+    moves.flatMap(move => [move.instance, ...move.vips].map(name => [name, isHeld(move)] as const)),
   )
-  const mayHold = courses.length === 0 || courses.some(isHeld)
+  const mayHold = moves.length === 0 || moves.some(isHeld)
   return ({ key, vip }) => held.get(leaders.get(key) ?? vip ?? '') ?? mayHold
 }
 
 /**
- * Turns a present outage into a doubt.
- * It may be the reason for the edit, and the model does not know every cause, so it cannot predict whether the outage lasts.
+ * Turns the concern about a present outage into a doubt, if the director with its clients loads an edit.
+ * The edit may be the repair, and the model does not know every cause, so it cannot predict whether the outage lasts.
  */
 function judgeRepair(concern: Concern, { plan, isActive }: ReloadContext, { services }: Cluster): Concern {
   const { services: keys = [] } = concern.about
@@ -186,20 +188,16 @@ function judgeRepair(concern: Concern, { plan, isActive }: ReloadContext, { serv
 function judgeIntended(
   concern: Concern,
   { loaded, next, plan }: PlannedReload,
-  { vips: courses }: SimulatedPrediction,
+  { vips: moves }: SimulatedPrediction,
   cluster: Cluster,
 ): Concern {
   const { vips = [] } = concern.about
-  const isVacant: boolean = courses.some(
-    course => course.after.length === 0 && course.vips.includes(vips[0] ?? ''),
-  )
+  const isVacant: boolean = moves.some(move => move.after.length === 0 && move.vips.includes(vips[0] ?? ''))
   if (concern.state !== 'CRITICAL' || !isVacant) return concern
   const has = ({ instances }: DescribedModel, vip: string) =>
     instances.some(instance => instance.vips.some(({ address }) => address === vip))
   const names = joinWords(vips, 3)
-  const wasHeld = courses.some(
-    course => course.before.length > 0 && course.vips.some(vip => vips.includes(vip)),
-  )
+  const wasHeld = moves.some(move => move.before.length > 0 && move.vips.some(vip => vips.includes(vip)))
   if (!wasHeld && vips.every(vip => has(next.model, vip) && !has(loaded.model, vip)))
     return {
       ...concern,
@@ -226,6 +224,7 @@ function judgeIntended(
   }
 }
 
+/** Predicts a reload in which keepalived keeps the loaded file (`refused`, `test fails`), or exits (`fatal`, `strict`). */
 function playRejection(reload: PlannedReload, cluster: Cluster): SimulatedPrediction {
   const { host, plan, mistakes } = reload
   const question: WhatIfQuestion = { kind: 'reload', host }
@@ -238,15 +237,15 @@ function playRejection(reload: PlannedReload, cluster: Cluster): SimulatedPredic
     return { ...base, notes, after: cluster.situation }
   }
   const { vips, after } = simulateEvents(cluster, [{ kind: 'stops', director: host }])
-  // The VRRP process ends without removing its VIPs. Only if another process ends first does it remove them.
+  // If the VRRP process hits the mistake, it exits and leaves its VIPs behind. If another process exits first, they are removed.
   const isCertain =
     plan.result === 'fatal' &&
     mistakes.every(({ rule, isFatal }) => !isFatal || findConfigRule(rule)?.breaks?.includes('keepalived'))
-  const leave = (course: VipFailoverResult): VipFailoverResult => {
-    if (!course.before.includes(host)) return course
-    const { vips, instance, before, obstacles } = course
-    const doubt = isCertain ? course.doubt : ({ director: host, kind: 'not modelled' } as const)
-    return { vips, instance, before, obstacles, after: [host, ...course.after], doubt }
+  const keepVips = (move: VipFailoverResult): VipFailoverResult => {
+    if (!move.before.includes(host)) return move
+    const { vips, instance, before, obstacles } = move
+    const doubt = isCertain ? move.doubt : ({ director: host, kind: 'not modelled' } as const)
+    return { vips, instance, before, obstacles, after: [host, ...move.after], doubt }
   }
-  return { ...base, outcome: 'keepalived ends', vips: vips.map(leave), after }
+  return { ...base, outcome: 'keepalived ends', vips: vips.map(keepVips), after }
 }

@@ -16,29 +16,30 @@ import { judgeGroups } from './outcomes.ts'
 import { listPrograms } from './places.ts'
 
 /**
- * Reports the IPVS connections that break. In a failure, they are only a concern if a configured sync does not work.
- * Planned work can wait, so there they always are.
+ * Reports the IPVS connections that break when services move from `from` to `director`. `loss` is the reason.
+ * In a failure, they are only a concern if a configured sync does not work. Planned work can wait, so there they always are.
  */
 export function judgeLosses(
   cluster: Cluster,
-  courses: readonly PredictedServiceImpact[],
+  impacts: readonly PredictedServiceImpact[],
   isPlanned: boolean,
 ): Concern[] {
-  const stopped = new Set(
+  const withoutDaemon = new Set(
     cluster.directors.flatMap(({ name, lacksSyncDaemon }) => (lacksSyncDaemon ? name : [])),
   )
-  const explain = (course: PredictedServiceImpact): PredictedServiceImpact => {
-    const { director, from = '', loss, broken, young = 0 } = course
+  // If the sync is known to fail, the `young` connections, whose copy might have been in transit, break too.
+  const explain = (original: PredictedServiceImpact): PredictedServiceImpact => {
+    const { director, from = '', loss, broken, young = 0 } = original
     const isFailing =
-      (stopped.has(director) ||
-        stopped.has(from) ||
+      (withoutDaemon.has(director) ||
+        withoutDaemon.has(from) ||
         findBrokenSync(cluster, [director, from]) !== undefined) &&
       (loss === undefined || loss === 'not copied')
     return isFailing && from !== ''
-      ? { ...course, loss: 'sync fails', broken: broken && broken + young }
-      : course
+      ? { ...original, loss: 'sync fails', broken: broken && broken + young }
+      : original
   }
-  const moved = courses.filter(({ outcome }) => outcome !== 'missing').map(explain)
+  const moved = impacts.filter(({ outcome }) => outcome !== 'missing').map(explain)
   const keyOf = ({ loss, from }: PredictedServiceImpact) => loss && `${loss} ${from}`
   const concerns = judgeGroups(moved, keyOf, group => {
     const [{ director, from = '', loss = 'no sync' }] = group
@@ -111,9 +112,9 @@ function describeLoss(
 /** Returns a doubt if the open connections are unknown. Before planned work, "safe" means that they were counted. */
 function judgeUncounted(
   { isFilesOnly, situation }: Cluster,
-  courses: readonly PredictedServiceImpact[],
+  impacts: readonly PredictedServiceImpact[],
 ): Concern[] {
-  const uncounted = courses.filter(({ from, broken, gateway }) => from && broken === undefined && !gateway)
+  const uncounted = impacts.filter(({ from, broken, gateway }) => from && broken === undefined && !gateway)
   const [first] = uncounted
   if (first === undefined || isFilesOnly) return []
   const { from = '', director } = first
@@ -136,8 +137,8 @@ export function reportUncounted(
  * Mentions the connections that are too new to have a copy.
  * That is only advice: a busy cluster always has some, so waiting would not help.
  */
-function adviseYoung(courses: readonly PredictedServiceImpact[]): Concern[] {
-  const impacts = courses.filter(({ young, loss }) => young !== undefined && loss !== 'sync fails')
+function adviseYoung(all: readonly PredictedServiceImpact[]): Concern[] {
+  const impacts = all.filter(({ young, loss }) => young !== undefined && loss !== 'sync fails')
   const young = sumBy(impacts, impact => impact.young ?? 0)
   return impacts.slice(0, 1).map(({ director }) => ({
     rule: 'connections-may-break',
@@ -155,7 +156,9 @@ type CutConnections = Pick<Prediction, 'broken' | 'notes' | 'concerns'>
 /** The VIPs that leave each director. */
 type Leaving = readonly (readonly [host: string, vips: ReadonlySet<string>])[]
 
-/** Judges the connections that the simulation of keepalived does not cover. */
+/**
+ * Judges the connections that the simulation does not cover: those of programs, and of virtual servers outside keepalived.conf.
+ */
 export function judgeCutConnections(
   moves: readonly Move[],
   cluster: Cluster,
@@ -188,7 +191,8 @@ function judgePrograms(leaving: Leaving, cluster: Cluster, isPlanned: boolean): 
     const { sockets = [] } = cluster.findDirector(host) ?? {}
     return listPrograms(cluster, vips).map(service => {
       const seen = sockets.find(({ key }) => key === service.key)
-      // The director has only got the VIP earlier in this prediction.
+      // If the agent has seen the director without the VIP, an earlier event of this prediction has moved it there: no
+      // connections.
       return { ...service, host, connections: seen?.isHeld === false ? 0 : seen?.connections }
     })
   })

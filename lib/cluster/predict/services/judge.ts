@@ -20,14 +20,17 @@ import { findTreePool } from './lose.ts'
 import { aboutCourses, type CourseGroup, findLongestNotice, judgeGroups, judgeOutcomes } from './outcomes.ts'
 import { findPool, nameServers } from './places.ts'
 
-/** Judges what gets worse for the clients of virtual servers that move to another director. */
+/**
+ * Judges what gets worse for the clients of virtual servers that move from `from` to `director`.
+ * `wrong` lists dead or drained servers that get clients there. A `cause` says why its health checks have not run yet.
+ */
 export function judgeServices(
   cluster: Cluster,
-  courses: readonly PredictedServiceImpact[],
+  impacts: readonly PredictedServiceImpact[],
   { isPlanned }: { readonly isPlanned: boolean },
 ): Concern[] {
-  if (courses.length === 0) return []
-  const served = courses.filter(({ outcome }) => outcome === 'served')
+  if (impacts.length === 0) return []
+  const served = impacts.filter(({ outcome }) => outcome === 'served')
   const judgeServed = (judge: typeof judgeDrained, keyOf: Parameters<typeof judgeGroups>[1]) =>
     judgeGroups(served, keyOf, group => judge(group, cluster))
   // checkService() reports that these depend on a script.
@@ -38,12 +41,12 @@ export function judgeServices(
   return [
     ...judgeOutcomes(
       cluster,
-      courses.filter(course => !awaitsScript(course)),
+      impacts.filter(moved => !awaitsScript(moved)),
     ),
     ...judgeServed(judgeUnchecked, ({ cause, wrong }) => cause && `${cause} ${wrong === undefined}`),
     ...judgeServed(judgeDrained, ({ cause, wrong }) => wrong && !cause && 'drained'),
     ...judgeServed(judgeFewer, impact => listLacking(impact).length > 0 && 'fewer'),
-    ...judgeLosses(cluster, courses, isPlanned),
+    ...judgeLosses(cluster, impacts, isPlanned),
   ]
 }
 
@@ -83,6 +86,7 @@ function judgeUnchecked(group: CourseGroup, cluster: Cluster): Concern {
   }
 }
 
+/** Warns that a server which is drained on the old director gets clients from the new one. */
 function judgeDrained(group: CourseGroup, cluster: Cluster): Concern {
   const [{ director, from }] = group
   const drained = listWrong(group)
@@ -104,6 +108,7 @@ export function listLacking({ before, after, was }: PredictedServiceImpact): str
   return after.length < before.length ? before.filter(each => !remaining.has(each)) : []
 }
 
+/** Warns that the new director uses fewer servers than the old one. `pool` is only set behind a proxy. */
 export function judgeFewer(group: CourseGroup, cluster: Cluster): Concern {
   const [{ director, from, pool }] = group
   const { noun } = findTreePool(cluster, group[0])?.balancer ?? ipvs

@@ -1,4 +1,4 @@
-/** Computes what the loss of some servers does to each pool that has clients. */
+/** Computes what the loss of a subject (one server, or a host with all its servers) does to each pool that has clients. */
 
 import {
   type Balancer,
@@ -38,7 +38,7 @@ function groupActivePlaces(cluster: Cluster, subject: ServerOrHost): NonEmpty<Pl
  */
 export function simulateServerLoss(cluster: Cluster, subject: ServerOrHost): PredictedServiceImpact[] {
   const isGone = isPartOf(subject)
-  // Only a proxy or a pool with a leader needs them.
+  // Only the pools of a proxy, and those with a database leader, need the tree.
   const memberships: Membership[] = listMemberships(
     cluster,
     subject,
@@ -46,15 +46,15 @@ export function simulateServerLoss(cluster: Cluster, subject: ServerOrHost): Pre
       Boolean(tree.balancer.proxy || pool.needs === 'leader') && !cluster.unusedPools.includes(pool.name),
   )
   const play = (place: PlacedPool): PredictedServiceImpact => {
-    const course: PredictedServiceImpact = loseServer(
+    const loss: PredictedServiceImpact = loseServer(
       place,
       new Set(subject.addresses),
       member => findBrokenCheck(cluster, place.director.name, place.pool.key, member) !== undefined,
     )
     const membership = memberships.find(
-      ({ tree, pool }) => tree.director === course.director && pool.services.includes(course.key),
+      ({ tree, pool }) => tree.director === loss.director && pool.services.includes(loss.key),
     )
-    return membership === undefined ? course : awaitLeader(course, membership.pool, isGone)
+    return membership === undefined ? loss : awaitLeader(loss, membership.pool, isGone)
   }
   const simulated = groupActivePlaces(cluster, subject).map(([busiest, ...rest]): PredictedServiceImpact => {
     const first: PredictedServiceImpact = play(busiest)
@@ -72,13 +72,17 @@ export function simulateServerLoss(cluster: Cluster, subject: ServerOrHost): Pre
  * Makes the outcome unknown if a Kubernetes control plane may lose the majority of etcd.
  * Each node usually has a member of etcd. With only two nodes, etcd is usually elsewhere.
  */
-function doubtEtcd(course: PredictedServiceImpact, cluster: Cluster): PredictedServiceImpact {
-  const { key, outcome, after } = course
-  if (outcome !== 'served' || !cluster.index.findServices(key)[0]?.isKubernetes) return course
-  const { length } = findTreePool(cluster, course)?.pool.servers.filter(({ isBackup }) => !isBackup) ?? []
-  return length > 2 && 2 * after.length <= length ? { ...course, outcome: 'unknown', cause: 'etcd' } : course
+function doubtEtcd(loss: PredictedServiceImpact, cluster: Cluster): PredictedServiceImpact {
+  const { key, outcome, after } = loss
+  if (outcome !== 'served' || !cluster.index.findServices(key)[0]?.isKubernetes) return loss
+  const { length } = findTreePool(cluster, loss)?.pool.servers.filter(({ isBackup }) => !isBackup) ?? []
+  return length > 2 && 2 * after.length <= length ? { ...loss, outcome: 'unknown', cause: 'etcd' } : loss
 }
 
+/**
+ * Returns the impact on each service of a proxy's pool. `own` are the lost servers, `active` the services whose clients this
+ * director has, and `unseen` those whose clients go to a director that has not shown its pools.
+ */
 function playPool(
   { tree, pool, own, active, unseen }: Membership,
   isGone: (server: Server) => boolean,
@@ -110,7 +114,7 @@ function playPool(
   const unknown = { was: 'served', outcome: 'unknown', cause: 'pool unseen' } as const
   const locate = (key: string) => ({ key, vip: cluster.index.findServices(key)[0]?.vip })
   return [
-    // Several services share the connections of a server.
+    // The services share the connections of a server, so only the first one counts them.
     ...active.map((key, at) =>
       awaitLeader(
         { ...locate(key), ...common, was, ...findOutcome(), broken: broken && (at === 0 ? broken : 0) },
@@ -124,7 +128,7 @@ function playPool(
 
 type Delay = Pick<PredictedServiceImpact, 'noticed' | 'isTriedAgain'>
 
-/** Returns how long a proxy still sends clients to a dead server. */
+/** Returns how long a proxy still sends clients to a dead server. One without health checks keeps retrying it. */
 function findDelay({ noticeSeconds }: Pool, { addHealthCheck }: Balancer): Delay {
   if (addHealthCheck === undefined) return { isTriedAgain: true }
   return noticeSeconds === undefined ? {} : { noticed: { least: 0, most: noticeSeconds } }
@@ -132,19 +136,17 @@ function findDelay({ noticeSeconds }: Pool, { addHealthCheck }: Balancer): Delay
 
 /** Makes the outcome unknown if a pool loses its leader. A follower may become the leader, but only the database decides that. */
 function awaitLeader(
-  course: PredictedServiceImpact,
+  loss: PredictedServiceImpact,
   { needs, servers }: Pool,
   isGone: (server: Server) => boolean,
 ): PredictedServiceImpact {
   const isLost: boolean =
-    course.outcome !== course.was && (course.outcome === 'no server' || course.outcome === 'sorry server')
+    loss.outcome !== loss.was && (loss.outcome === 'no server' || loss.outcome === 'sorry server')
   const hasFollower: boolean = servers.some(server => server.whyUnused === 'other role' && !isGone(server))
-  return needs === 'leader' && isLost && hasFollower
-    ? { ...course, outcome: 'unknown', cause: 'leader' }
-    : course
+  return needs === 'leader' && isLost && hasFollower ? { ...loss, outcome: 'unknown', cause: 'leader' } : loss
 }
 
-/** Returns the balancer and the pool of a course, or undefined if its director has not shown them. */
+/** Returns the balancer and the pool of an impact, or undefined if its director has not shown them. */
 export function findTreePool(
   { index }: Cluster,
   { key, director, pool: name = '' }: PredictedServiceImpact,

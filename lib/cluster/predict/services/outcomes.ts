@@ -28,7 +28,7 @@ import { findTreePool } from './lose.ts'
 import { findPool, nameServers } from './places.ts'
 import { isPartOf } from './subjects.ts'
 
-/** The service courses that share one concern. */
+/** The predicted impacts on several services that share one concern. */
 export type CourseGroup = NonEmpty<PredictedServiceImpact>
 type Words = Pick<Concern, 'rule' | 'text' | 'because' | 'actions' | 'isByDesign' | 'location'>
 
@@ -66,23 +66,25 @@ export function explainHash(scheduler: string, where: string, isCertain: boolean
 }
 
 /**
- * Returns one concern for each director and cause.
- * An outcome that clients already get is skipped, because it has nothing to do with the event.
- * `server` is the real server that stops responding, or undefined for a failover.
+ * Returns one concern for each director and cause. `server` is the real server that stops responding, or undefined for a
+ * failover.
+ * An outcome that clients already get (`was`) is skipped, because it has nothing to do with the event.
  */
 export function judgeOutcomes(
   cluster: Cluster,
-  courses: readonly PredictedServiceImpact[],
+  serviceImpacts: readonly PredictedServiceImpact[],
   server?: string,
 ): Concern[] {
-  const keyOf = (course: PredictedServiceImpact) => {
-    const { outcome, was, cause, gateway, quorum } = course
+  const keyOf = (serviceImpact: PredictedServiceImpact) => {
+    const { outcome, was, cause, gateway, quorum } = serviceImpact
     if (outcome === 'served') return quorum && server !== undefined ? 'quorum' : undefined
-    if (untestable.has(cause) && cluster.isVouched(cluster.index.findServices(course.key)[0]))
+    if (untestable.has(cause) && cluster.isVouched(cluster.index.findServices(serviceImpact.key)[0]))
       return undefined
     const isOfScheduler: boolean = cause === 'hash' || cause === 'threshold'
-    const scheduler = isOfScheduler ? findPool(cluster, course.director, course.key)?.scheduler : ''
-    // No check reports these refusals, so they count although they are not new.
+    const scheduler = isOfScheduler
+      ? findPool(cluster, serviceImpact.director, serviceImpact.key)?.scheduler
+      : ''
+    // `hash`: the scheduler chooses a server with weight 0. No check reports these cases, so they count even if not new.
     const isUnreported =
       cause === 'hash' &&
       outcome !== 'sorry server' &&
@@ -94,15 +96,15 @@ export function judgeOutcomes(
       scheduler,
       gateway?.address,
       (quorum?.weight ?? 0) > 0,
-      isOnlyServer(course, cluster, server),
-      course.pool === undefined,
-      findUnnoticedCause(course, cluster)?.rule,
+      isOnlyServer(serviceImpact, cluster, server),
+      serviceImpact.pool === undefined,
+      findUnnoticedCause(serviceImpact, cluster)?.rule,
     ].join()
   }
-  const outcomes: Concern[] = judgeGroups(courses, keyOf, group => {
+  const outcomes: Concern[] = judgeGroups(serviceImpacts, keyOf, group => {
     const [{ outcome, cause, quorum }] = group
-    const blindness: Problem | undefined = findUnnoticedCause(group[0], cluster)
-    if (blindness !== undefined) return reportUnnoticedFailure(group, blindness, cluster)
+    const brokenCheck: Problem | undefined = findUnnoticedCause(group[0], cluster)
+    if (brokenCheck !== undefined) return reportUnnoticedFailure(group, brokenCheck, cluster)
     return {
       ...describe(group, cluster, server),
       state: outcome === 'served' ? 'WARNING' : outcome === 'unknown' ? 'UNKNOWN' : 'CRITICAL',
@@ -115,18 +117,18 @@ export function judgeOutcomes(
       },
     }
   })
-  return [...outcomes, ...judgeRemaining(courses, cluster)]
+  return [...outcomes, ...judgeRemaining(serviceImpacts, cluster)]
 }
 
-/** Judges the courses with the same director and key together, and skips those without a key. */
+/** Judges the impacts with the same director and key together, and skips those without a key. */
 export function judgeGroups(
-  courses: readonly PredictedServiceImpact[],
-  keyOf: (course: PredictedServiceImpact) => string | false | undefined,
+  serviceImpacts: readonly PredictedServiceImpact[],
+  keyOf: (serviceImpact: PredictedServiceImpact) => string | false | undefined,
   judge: (group: CourseGroup) => Concern | undefined,
 ): Concern[] {
   const alike = groupAlike(
-    courses.filter(keyOf),
-    course => `${course.director} ${keyOf(course)} ${course.mayStay}`,
+    serviceImpacts.filter(keyOf),
+    serviceImpact => `${serviceImpact.director} ${keyOf(serviceImpact)} ${serviceImpact.mayStay}`,
   )
   return alike.flatMap(group => {
     const concern = judge(group)
@@ -153,6 +155,7 @@ export function aboutCourses(
   return { ...aboutServices(group, director), backEnds: backends, websites, pools }
 }
 
+/** The causes of an unknown outcome that no check can settle. `failover-tested` in the site file ends such a doubt. */
 const untestable = new Map<
   PredictedServiceImpact['cause'],
   { readonly reason: ReasonId; readonly because: string }
@@ -175,12 +178,17 @@ const untestable = new Map<
   ],
 ])
 
-function isOnlyServer(course: PredictedServiceImpact, cluster: Cluster, server: string | undefined): boolean {
-  const { director, key, pool } = course
+function isOnlyServer(
+  serviceImpact: PredictedServiceImpact,
+  cluster: Cluster,
+  server: string | undefined,
+): boolean {
+  const { director, key, pool } = serviceImpact
   if (server === undefined) return false
   if (pool !== undefined)
     return (
-      findTreePool(cluster, course)?.pool.servers.every(isPartOf({ name: server, addresses: [] })) === true
+      findTreePool(cluster, serviceImpact)?.pool.servers.every(isPartOf({ name: server, addresses: [] })) ===
+      true
     )
   const addresses = addressesOf(findPool(cluster, director, key)?.block.realServers ?? [])
   const names = nameServers(cluster, addresses)
@@ -203,6 +211,7 @@ function describeUntestable(group: CourseGroup, noun: string): Words {
   }
 }
 
+/** Returns the rule, the text, the reason and the advice for a group, from the outcome and the cause of its first impact. */
 function describe(group: CourseGroup, cluster: Cluster, server: string | undefined): Words {
   const [first] = group
   const { outcome, cause, director, gateway, quorum } = first
@@ -300,13 +309,13 @@ function describe(group: CourseGroup, cluster: Cluster, server: string | undefin
 
 /** Explains that a named pool loses its only or its last working server. */
 function explainLast(
-  course: PredictedServiceImpact,
+  serviceImpact: PredictedServiceImpact,
   subject: string,
   noun: string,
   cluster: Cluster,
 ): Omit<Words, 'rule' | 'text'> {
-  const { before, pool } = course
-  const isOnly: boolean = isOnlyServer(course, cluster, subject)
+  const { before, pool } = serviceImpact
+  const isOnly: boolean = isOnlyServer(serviceImpact, cluster, subject)
   const isItself: boolean = before.length === 1 && before[0] === subject
   const last: string = `the ${isOnly ? 'only' : 'last working'} ${noun}${plural(before.length, '', 's')} of ${pool}`
   const add: string = isItself ? `Add a second ${noun} on all directors` : `Add a ${noun} on another host`
@@ -322,8 +331,8 @@ export function describeQuorum(quorum: PredictedServiceImpact['quorum']): string
 }
 
 /** Returns the longest time in seconds until a dead server is noticed, or Infinity if a time is unknown. */
-export function findLongestNotice(courses: readonly PredictedServiceImpact[]): number {
-  return findMax(courses, ({ noticed }) => noticed?.most ?? Infinity)
+export function findLongestNotice(serviceImpacts: readonly PredictedServiceImpact[]): number {
+  return findMax(serviceImpacts, ({ noticed }) => noticed?.most ?? Infinity)
 }
 
 /** Finds the problem that keeps a dead real server in the table, although it has a health check. */
@@ -357,16 +366,16 @@ function reportUnnoticedFailure(
 }
 
 /** Reports a broken server that gets its first clients, or that must stand in without a healthy one beside it. */
-function judgeRemaining(courses: readonly PredictedServiceImpact[], cluster: Cluster): Concern[] {
+function judgeRemaining(serviceImpacts: readonly PredictedServiceImpact[], cluster: Cluster): Concern[] {
   if (cluster.problems.length === 0) return []
-  const found = courses.flatMap(course => {
-    const { key, pool, before, after } = course
+  const found = serviceImpacts.flatMap(serviceImpact => {
+    const { key, pool, before, after } = serviceImpact
     if (pool !== undefined) return []
     const findProblem = (address: string): Problem | undefined => findBrokenServer(cluster, address, key)
     const isLast: boolean = after.length < before.length && after.every(findProblem)
     const server = after.find(each => findProblem(each) && (isLast || !before.includes(each)))
     const problem = server && findProblem(server)
-    return problem ? { ...course, server, problem } : []
+    return problem ? { ...serviceImpact, server, problem } : []
   })
   return groupAlike(found, ({ director, server }) => `${director} ${server}`).map(group => {
     const [{ director, server, problem }] = group

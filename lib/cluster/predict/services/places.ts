@@ -56,6 +56,7 @@ export function findUsedServer(director: string, cluster: Cluster): ServerOrHost
   return subject && isUsed(subject) ? subject : undefined
 }
 
+/** Returns a virtual server as the file of this director configures it, without the state of its IPVS table. */
 export function findPool({ situation }: Cluster, director: string, key: string): SimulatedPool | undefined {
   const found = findSimulated(situation, director)
   return found && poolsOf({ model: found.model }).get(translateKey(key, found, situation))
@@ -73,7 +74,7 @@ export function nameServers({ directors, realServers }: Cluster, addresses: read
   return uniq(addresses.map(address => names.get(address) ?? address))
 }
 
-/** Returns the services that a program on the directors offers at these VIPs. */
+/** Returns the services that a program on the directors offers at these VIPs. Only those have no scheduler. */
 export function listPrograms({ services }: Cluster, vips: ReadonlySet<string>): Service[] {
   return services.filter(({ scheduler, vip = '' }) => scheduler === undefined && vips.has(vip))
 }

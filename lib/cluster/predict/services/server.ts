@@ -57,7 +57,7 @@ export function predictServerFailure(cluster: Cluster, host: ServerOrHost): Pred
   return { ...loss, concerns: sortConcerns([...loss.concerns, ...doubts]) }
 }
 
-/** Predicts the loss of a server. It takes the configuration for each IPVS table that is unknown, without a doubt about that. */
+/** Predicts the loss of a server. For an unknown IPVS table it uses the configuration, and leaves that doubt to its caller. */
 export function predictLoss(cluster: Cluster, host: ServerOrHost): Prediction {
   const services: PredictedServiceImpact[] = simulateServerLoss(cluster, host)
   const question: WhatIfQuestion = { kind: 'fail', host: host.name }
@@ -110,6 +110,7 @@ export function predictServerStop(cluster: Cluster, host: ServerOrHost): Predict
     ? [reportUncounted(`files do not show the connections of ${name}`, { realServers: addresses }, ask)]
     : judgeTables(cluster, progress.shares)
   const isSeen = unread.length === 0
+  // True unless the agent of a real server should have shown whether its service runs and its VIPs are bound, but has not.
   const isReported =
     isFilesOnly ||
     addresses.length === 0 ||
@@ -142,7 +143,7 @@ export function predictServerStop(cluster: Cluster, host: ServerOrHost): Predict
   })
 }
 
-/** True for a concern of a failure that has its own wording for planned work, or that a drain avoids. */
+/** True for a concern about the death of the server that a planned stop omits: it has its own wording, or a drain avoids it. */
 function isJudgedAgain({ values, about }: Concern, { serving, leading }: DrainProgress): boolean {
   if (values?.outcome === 'some fail' && values.cause === 'no health check')
     return about.backEnds !== undefined
@@ -155,13 +156,13 @@ function isJudgedAgain({ values, about }: Concern, { serving, leading }: DrainPr
 }
 
 function describeLoss(
-  courses: readonly PredictedServiceImpact[],
+  serviceImpacts: readonly PredictedServiceImpact[],
   subject: ServerOrHost,
   cluster: Cluster,
 ): string {
-  if (courses.some(({ cause }) => cause === 'leader'))
+  if (serviceImpacts.some(({ cause }) => cause === 'leader'))
     return 'the database chooses a new leader. Until then, writes fail'
-  const { simulated = [], named = [] } = Object.groupBy(courses, ({ pool }) =>
+  const { simulated = [], named = [] } = Object.groupBy(serviceImpacts, ({ pool }) =>
     pool === undefined ? 'simulated' : 'named',
   )
   const changed = named.filter(losesServer)
@@ -178,8 +179,8 @@ function describeLoss(
 }
 
 /** Describes what clients notice while the balancer still uses the dead server. */
-function describeMeantime(courses: readonly PredictedServiceImpact[]): string {
-  const changed = courses.filter(losesServer)
+function describeMeantime(serviceImpacts: readonly PredictedServiceImpact[]): string {
+  const changed = serviceImpacts.filter(losesServer)
   if (!changed.some(({ outcome }) => outcome === 'served')) return ''
   if (changed.some(({ isTriedAgain }) => isTriedAgain))
     return '. But it keeps trying the dead one, so some requests wait or fail'
@@ -229,6 +230,7 @@ function listAbridged(places: readonly PlacedPool[]): Gap[] {
   }))
 }
 
+/** True if the other servers of a pool cannot serve its clients without this one. */
 function isLeftShort({ outcome, was, cause }: PredictedServiceImpact): boolean {
   return outcome !== was && (outcome === 'no server' || outcome === 'sorry server' || cause === 'threshold')
 }
@@ -243,12 +245,12 @@ function describeProgress({ host, uses, open, flows, sticky }: DrainProgress, is
 }
 
 /**
- * Reports UDP clients that stay on a dead real server.
- * UDP has no handshake that fails, so a client that keeps its port also keeps its entry.
+ * Reports UDP clients that stay on a dead real server. UDP has no handshake that fails, so a client that keeps its port also
+ * keeps its entry. For DNS that is only advice, because resolvers use a new port for each query.
  */
-function judgeFlows(courses: readonly PredictedServiceImpact[], server: string): Concern[] {
+function judgeFlows(serviceImpacts: readonly PredictedServiceImpact[], server: string): Concern[] {
   const keyOf = ({ flows, key }: PredictedServiceImpact) => flows && `${flows} ${isDnsServiceKey(key)}`
-  return judgeGroups(courses, keyOf, group => {
+  return judgeGroups(serviceImpacts, keyOf, group => {
     const [{ director, flows, key }] = group
     const clients = `UDP clients of ${nameServices(group)} that keep their port`
     const expire = setOnDirectors([['net.ipv4.vs.expire_nodest_conn', 1]])

@@ -1,4 +1,6 @@
-/** Lists the servers and hosts behind the directors that can die or be stopped, and the pools that contain them. */
+/**
+ * Lists the subjects: the servers and hosts behind the directors that can die or be stopped. Finds the pools that contain them.
+ */
 
 import {
   listPoolNames,
@@ -77,6 +79,7 @@ export function findSubject(word: string, cluster: Cluster): ServerOrHost | unde
   return { name: second === undefined || !entries.has(word) ? first : word, addresses: [] }
 }
 
+/** Returns a predicate for the servers of a pool that are this subject, or run on it. */
 export function isPartOf({ name, host = name }: ServerOrHost): (server: Server) => boolean {
   return server => server.name === name || server.host === host
 }
@@ -84,8 +87,8 @@ export function isPartOf({ name, host = name }: ServerOrHost): (server: Server) 
 /** Returns the directors that have the clients of a service in the situation of the cluster. Empty if that is unknown. */
 export function listActive(cluster: Cluster, key: string): string[] {
   const { find } = knownVipOwners.getOrInsertComputed(cluster.situation, indexVipOwners)
-  const leader = findLeaders(cluster).get(key) ?? cluster.index.findServices(key)[0]?.vip
-  return namesOf(find(leader ?? ''))
+  const anchor = findLeaders(cluster).get(key) ?? cluster.index.findServices(key)[0]?.vip
+  return namesOf(find(anchor ?? ''))
 }
 
 /** Returns the pools that contain a subject, on all directors whose keepalived may run. */
@@ -101,6 +104,7 @@ export function listMemberships(
   const isOwn = isPartOf(subject)
   return groupAlike(all.filter(isSelected), ({ pool }) => pool).flatMap(
     ([{ tree, pool }]): Membership | [] => {
+      // A service counts on one director only: its VIP owner, or else the first one that has shown its pools.
       const findRole = (key: string): 'active' | 'unseen' | 'idle' => {
         const vipOwners: string[] = listActive(cluster, key)
         const shown: string[] = cluster.index

@@ -27,22 +27,25 @@ export function judgeTakeover(moves: readonly Move[], cluster: Cluster): Concern
   const moved = new Map(
     moves.flatMap(move => (hasMoved(move) && !move.doubt ? move.vips.map(vip => [vip, move] as const) : [])),
   )
-  const courses = cluster.services.flatMap(service => {
+  const impacts = cluster.services.flatMap(service => {
     const { before: [from] = [], after: [to] = [] } = moved.get(service.vip ?? '') ?? {}
     return from === undefined || to === undefined || service.scheduler !== undefined
       ? []
       : compareTrees(service, from, to, cluster)
   })
   return [
-    ...judgeGroups(courses, ({ outcome }) => outcome === 'missing' && outcome, reportMissing),
+    ...judgeGroups(impacts, ({ outcome }) => outcome === 'missing' && outcome, reportMissing),
     ...judgeGroups(
-      courses,
-      course => course.after.length > 0 && listLacking(course).join(),
+      impacts,
+      impact => impact.after.length > 0 && listLacking(impact).join(),
       group => judgeFewer(group, cluster),
     ),
   ]
 }
 
+/**
+ * Returns an impact for each pool that has fewer servers on `director` than on `from`, and one for the websites that it lacks.
+ */
 function compareTrees(
   service: Service,
   from: string,

@@ -12,9 +12,13 @@ import { type Prediction, stateOf } from '../prediction.ts'
 
 const maxNames = 3
 
-/** Simulates every single failure from the present state, as `lvs-checks what-if` does. */
+/**
+ * Simulates every single failure from the present state, as `lvs-checks what-if` does, and groups those with the same result.
+ * The failures that are only unsafe because of a fault that clients already have (`isPresent`) come last.
+ */
 export function listForecasts(cluster: Cluster): Forecast[] {
   const all: Prediction[] = predictFailures(cluster)
+  // The prediction without a host is that of the present state. It only exists if that is CRITICAL.
   const present: Prediction | undefined = all.find(({ question }) => question.host === '')
   const identify = ({ rule, state, about }: Concern): string => JSON.stringify([rule, state, about])
   const known = new Set(present?.concerns.filter(({ values }) => !values?.isPresent).map(identify))

@@ -40,24 +40,25 @@ export function makeOutlook(
   predictions: readonly Prediction[],
   isPlanned: (concern: Concern) => boolean = () => false,
 ): FailoverOutlook {
-  const occurrences = predictions.flatMap(prediction =>
+  const concerns = predictions.flatMap(prediction =>
     prediction.concerns.map(concern => ({ concern, prediction, isPlanned: isPlanned(concern) })),
   )
-  // The present state is not a failure.
-  const played = predictions.filter(({ question }) => question.host !== '')
+  // The prediction without a host is that of the present state, which is not a failure.
+  const failures = predictions.filter(({ question }) => question.host !== '')
   const countFailures = (states: readonly string[]) =>
-    played.filter(prediction =>
+    failures.filter(prediction =>
       prediction.concerns.some(one => states.includes(one.state) && !one.isByDesign && !isPlanned(one)),
     ).length
-  const gaps = predictions.flatMap(({ vips }) =>
+  const outageSeconds = predictions.flatMap(({ vips }) =>
     vips.flatMap(vip => (vip.doubt ? [] : (findOutageSeconds(vip)?.most ?? []))),
   )
-  const worstFirst = occurrences.toSorted(orderBy(each => severity(each.concern.state)))
+  const worstFirst = concerns.toSorted(orderBy(each => severity(each.concern.state)))
   return {
-    failures: played.length,
+    failures: failures.length,
     unsafe: countFailures(['WARNING', 'CRITICAL']),
     unknown: countFailures(['UNKNOWN']),
-    longestGap: gaps.length === 0 ? undefined : gaps.reduce((max, gap) => Math.max(max, gap)),
+    longestGap:
+      outageSeconds.length === 0 ? undefined : outageSeconds.reduce((max, gap) => Math.max(max, gap)),
     weaknesses: groupAlike(worstFirst, identify).map(join),
     unseen: listUnseen(predictions).slice(0, gapLimit),
     assumptions: listAssumptions(predictions).slice(0, gapLimit),
@@ -72,7 +73,7 @@ export function keyOf({ rule, about, values = {} }: Concern): string {
 
 /**
  * Returns the key by which concerns merge into one failover risk.
- * A dead standby makes several failures unsafe, each in another way.
+ * Those with the same director and reason merge: a dead standby makes several failures unsafe, each in another way.
  */
 function identify({ concern, isPlanned }: PredictedConcern): string {
   const { state, isByDesign, values: { director, reason, outcome, quorum } = {} } = concern
@@ -85,10 +86,10 @@ function identify({ concern, isPlanned }: PredictedConcern): string {
   ])
 }
 
-function join(occurrences: NonEmpty<PredictedConcern>): FailoverRisk {
-  const [first] = occurrences
-  const conditions = uniq(occurrences.map(({ prediction }) => prediction.condition))
-  const about = joinAbout(uniq(occurrences.map(({ concern }) => concern.about)))
+function join(concerns: NonEmpty<PredictedConcern>): FailoverRisk {
+  const [first] = concerns
+  const conditions = uniq(concerns.map(({ prediction }) => prediction.condition))
+  const about = joinAbout(uniq(concerns.map(({ concern }) => concern.about)))
   return {
     ...first.concern,
     // A test compares the ids of all concerns with the rules.
@@ -96,7 +97,7 @@ function join(occurrences: NonEmpty<PredictedConcern>): FailoverRisk {
     conditions: conditions.slice(0, maxConditions),
     failures: conditions.length,
     about: { ...about, host: about.host ?? first.prediction.question.host },
-    keys: uniq(occurrences.map(({ concern }) => keyOf(concern))),
+    keys: uniq(concerns.map(({ concern }) => keyOf(concern))),
     isPlanned: first.isPlanned || undefined,
   }
 }
@@ -142,7 +143,8 @@ const allDown: FailoverRisk = {
 
 /**
  * Simulates every single failure from the present state.
- * During maintenance, the configuration decides what is a problem: a failover risk neither begins nor ends with a downtime.
+ * During maintenance, the risks that involve its hosts are marked `isPlanned`. A second simulation of the healthy cluster then
+ * finds the risks that exist anyway, so that none begins or ends with a downtime.
  */
 export function simulateFailures(cluster: Cluster): FailoverOutlook {
   if (cluster.situation.directors.every(({ keepalived }) => keepalived === 'host down'))

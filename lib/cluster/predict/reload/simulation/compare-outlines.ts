@@ -1,4 +1,7 @@
-/** Lists the differences between the outlines of the loaded and the new keepalived.conf. */
+/**
+ * Lists the differences between the outlines of the loaded and the new keepalived.conf. An outline has one entry for each line:
+ * `[keyword, shown value, checksum of the hidden words, block]`. A line of a list, such as a VIP, has an empty keyword.
+ */
 
 import { parseAddress } from '@lvs/host/addresses'
 import { uniq } from 'es-toolkit/array'
@@ -34,6 +37,7 @@ export function compareOutlines(
   predecessors: ReadonlyMap<string, string | undefined>,
 ): OutlineDifference[] {
   const continued = new Set(predecessors.values())
+  // A continued instance gets its old name on both sides. A prefix keeps unrelated instances with the same name apart.
   const nameOld = (name: string) => (continued.has(name) || !predecessors.has(name) ? name : `old ${name}`)
   const nameNew = (name: string) =>
     predecessors.has(name) ? (predecessors.get(name) ?? `new ${name}`) : name
@@ -60,19 +64,20 @@ function formatEntries(entries: readonly OutlineEntry[]): string {
   return JSON.stringify(entries.map(([, ...rest]) => rest))
 }
 
+/** Groups the entries by a key that is the same for the same setting or block in both files. Repeated blocks are numbered. */
 function groupEntries(entries: Outline, nameInstance = (name: string) => name): Groups {
   const uses = new Map<string, number>()
-  const number = (key: string) => `${key} ${uses.set(key, (uses.get(key) ?? 0) + 1).get(key)}`
+  const addOrdinal = (key: string) => `${key} ${uses.set(key, (uses.get(key) ?? 0) + 1).get(key)}`
   return Map.groupBy(entries, ([written, shown, checksum, block]) => {
     const keyword = synonyms.get(written) ?? written
     if (block === undefined) return keyword === '' ? `${shown}\n${checksum}` : keyword
     if (keyword === 'vrrp_instance') return `${keyword} ${nameInstance(shown)}`
     const [first = '', ...rest] = shown.split(' ')
     const key = [keyword, parseAddress(first)?.text ?? first, ...rest, checksum].join(' ')
-    if (keyword === 'virtual_server' && /^(?:group|fwmark)$/.test(first)) return number(key)
+    if (keyword === 'virtual_server' && /^(?:group|fwmark)$/.test(first)) return addOrdinal(key)
     if (keyword === 'virtual_server')
       return `${key} ${block.findLast(([each]) => each === 'protocol')?.[1].toUpperCase() ?? 'TCP'}`
     // A real server may have several checks of one kind, and a check several pages.
-    return /_(?:CHECK|GET)$|^url$/.test(keyword) ? number(key) : key
+    return /_(?:CHECK|GET)$|^url$/.test(keyword) ? addOrdinal(key) : key
   })
 }

@@ -78,6 +78,7 @@ export const defects = {
 
 export type DefectName = keyof typeof defects
 
+/** Lists the bugs that the running version of keepalived has, and that these changes trigger. */
 export function listDefects(changes: Changes): DefectName[] {
   const names = Object.keys(defects) as DefectName[]
   const { version } = changes.loaded.global
@@ -87,6 +88,7 @@ export function listDefects(changes: Changes): DefectName[] {
   })
 }
 
+/** Returns the keyword of a difference. An entry of an outline is `[keyword, value, …]`. */
 export function keywordOf({ before, after }: OutlineDifference): string {
   return (after[0] ?? before[0])?.[0] ?? ''
 }

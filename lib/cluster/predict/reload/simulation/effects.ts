@@ -4,7 +4,7 @@ import { isNewer } from '@lvs/host/keepalived-conf'
 import type { OutlineEntry } from '#wire/description/outline-entries.ts'
 import type { OutlineDifference } from './compare-outlines.ts'
 
-/** The effects that a reload can have on a setting, the worst first. */
+/** The effects that a reload can have on a setting, the worst first. `made again`: keepalived removes and recreates its block. */
 export const effects = [
   'refused',
   'made again',
@@ -17,7 +17,7 @@ export type ReloadEffect = (typeof effects)[number]
 
 /**
  * The settings whose change makes keepalived refuse the whole reload (reload_config() of its main.c), each with the first
- * version that does so.
+ * version that does so. undefined stands for all versions.
  */
 const fixed: ReadonlyMap<string, string | undefined> = new Map([
   ['net_namespace', undefined],
@@ -28,6 +28,7 @@ const fixed: ReadonlyMap<string, string | undefined> = new Map([
   ['tmp_config_directory', undefined],
   ['disable_local_igmp', undefined],
 ])
+/** The default names of the tables, for a keyword without a value. */
 const usualTables: Readonly<Record<string, string>> = {
   nftables: 'keepalived',
   nftables_ipvs: 'keepalived_ipvs',
@@ -47,7 +48,7 @@ export function findEffect({ within, before, after }: OutlineDifference, version
     within.every(([each]) => each === 'global_defs') &&
     !isNewer(fixed.get(keyword), version)
   ) {
-    // Only the first line counts.
+    // keepalived only uses the first line. An entry is `[keyword, value, checksum of the hidden words, block]`.
     const read = ([first]: readonly OutlineEntry[]) =>
       first && `${first[1] || usualTables[keyword]} ${first[2]}`
     if (read(before) !== read(after)) return 'refused'

@@ -50,13 +50,16 @@ interface MovedVip {
 /** What a reload does on one director. */
 export interface ReloadPlan {
   /**
-   * Whether keepalived loads the file. `refused`: it cannot change a setting at a reload.
-   * `test fails`: the loaded file has reload_check_config. With these two, it keeps the loaded file.
-   * `strict`: it exits, because the new file has that keyword and a mistake.
+   * Whether keepalived loads the file. It keeps the loaded one with `refused` (a reload cannot change a setting), and with `test
+   * fails` (the loaded file has reload_check_config, and the new one fails that test).
+   * It exits with `fatal` (a fatal mistake), and with `strict` (the new file has that keyword and any mistake).
    */
   readonly result: 'loaded' | 'refused' | 'test fails' | 'fatal' | 'strict'
   readonly edits: readonly Edit[]
-  /** What was compared. `not the virtual servers`: only their main keywords. `only the model`: nothing but those. */
+  /**
+   * What was compared. `all`: each line. `not the virtual servers`: of those, only the main keywords.
+   * `only the model`: one side has no outline (its list of lines), so only the main keywords of the virtual servers.
+   */
   readonly compared: 'all' | 'not the virtual servers' | 'only the model'
   /** This field and the following ones describe the new file, even if keepalived does not load it. */
   readonly movedVips: readonly MovedVip[]
@@ -64,6 +67,7 @@ export interface ReloadPlan {
   readonly defects: readonly DefectName[]
 }
 
+/** Compares the two configurations. `state` is the present IPVS table of the director, with its connections. */
 export function planReload(
   loaded: Configuration,
   next: NewFile,
@@ -119,8 +123,8 @@ function matchInstances(loaded: DescribedModel, next: DescribedModel): InstanceM
  * Lists the VIPs that go from one instance to another, while both continue.
  * One may add the address before the other removes it.
  */
-function listMovedVips(successions: readonly InstanceMatch[]): MovedVip[] {
-  const kept = successions.flatMap(({ instance, predecessor, isRemade }) =>
+function listMovedVips(matches: readonly InstanceMatch[]): MovedVip[] {
+  const kept = matches.flatMap(({ instance, predecessor, isRemade }) =>
     predecessor === undefined || isRemade ? [] : { instance, predecessor },
   )
   const owners = new Map(kept.flatMap(each => each.predecessor.vips.map(({ address }) => [address, each])))
@@ -146,6 +150,7 @@ function chooseLines({ model, outline }: Configuration, compared: ReloadPlan['co
   ]
 }
 
+/** Gives each difference its effect. Adds an edit for each instance or service that is renamed or recreated without one. */
 function* listEdits(
   differences: readonly OutlineDifference[],
   instances: readonly InstanceMatch[],
@@ -162,6 +167,7 @@ function* listEdits(
     const isRemade = kind === 'vrrp_instance' && remade.has(name)
     if (isRemade) explained.add(name)
     const owner = difference.within.at(-1)
+    // A new lthreshold or uthreshold only reaches the kernel if keepalived sends this real server again.
     const isUnsent = hasKeyword(difference, /^[lu]threshold$/) && owner !== undefined && !resent.has(owner)
     const effect = isRemade
       ? 'made again'

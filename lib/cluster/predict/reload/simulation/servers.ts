@@ -61,12 +61,12 @@ export function planServer(
     if (returns === 'surely') return { ...same, weight, isAlive: true, returns: isDown ? returns : undefined }
     return { ...same, isAlive: false, returns: isDown ? returns : undefined }
   }
-  // This also adds a real server again that somebody has removed.
-  const isSent = !isKnown || weight !== loaded.weight || real.method !== loaded.method
+  // keepalived only sends a new or changed real server to the kernel. That also adds one again that somebody has removed.
+  const isSentToKernel = !isKnown || weight !== loaded.weight || real.method !== loaded.method
   const isByHand =
     loaded.dynamicWeight === false && member.weight !== loaded.weight && member.weight !== weight
-  const byHand = isByHand ? (isSent ? 'undone' : 'kept') : undefined
-  return { ...same, weight: isSent ? weight : member.weight, isAlive: true, byHand }
+  const byHand = isByHand ? (isSentToKernel ? 'undone' : 'kept') : undefined
+  return { ...same, weight: isSentToKernel ? weight : member.weight, isAlive: true, byHand }
 }
 
 /**
@@ -83,8 +83,8 @@ function findReturn(
 }
 
 /**
- * True if keepalived takes two health checks for the same.
- * The interval and the retries do not count, but connect_timeout does. An abridged model has no edition.
+ * True if keepalived takes two health checks for the same. The interval and the retries do not count, but connect_timeout does.
+ * `edition` is a checksum of the other compared settings. A shortened description lacks it.
  */
 function isSameCheck(old: DescribedChecker, current: DescribedChecker): boolean {
   const keys = ['type', 'address', 'port', 'subject', 'virtualHost'] as const

@@ -33,6 +33,7 @@ export interface ServicePlan {
   readonly quorum?: { readonly weight: number; readonly needed: number }
 }
 
+/** Returns a plan for each service of the loaded or the new file. `director` has the loaded model and the present table. */
 export function planServices(
   director: Pick<SimulatedDirector, 'model' | 'table' | 'kernel'>,
   next: DescribedModel,
@@ -61,6 +62,10 @@ function identifyBlocks({ virtualServers }: DescribedModel): ReadonlyMap<Describ
   )
 }
 
+/**
+ * Plans one service of the new file. `isKnown`: keepalived takes its block for the loaded one, and keeps its state.
+ * A member without `weight` is not in the kernel, and one without `real` is not a configured real server.
+ */
 function planService(
   configured: SimulatedPool,
   before: SimulatedPool | undefined,
@@ -69,11 +74,11 @@ function planService(
   const { key, vip, block } = configured
   const keyOf = ({ address, port }: DescribedRealServer) =>
     `${address} ${port ?? key.slice(key.lastIndexOf(':') + 1)}`
-  const formers = new Map(listFormers(before).map(former => [keyOf(former.loaded), former]))
+  const serversBefore = new Map(listServersBefore(before).map(former => [keyOf(former.loaded), former]))
   const reals = configured.members.flatMap(({ real }) => real ?? [])
   const kept = new Set(reals.map(keyOf))
   const addresses = new Set(addressesOf(reals))
-  const servers = reals.map(real => planServer(real, formers.get(keyOf(real)), isKnown))
+  const servers = reals.map(real => planServer(real, serversBefore.get(keyOf(real)), isKnown))
   const old = (before?.members ?? []).filter(({ weight }) => weight !== undefined)
   const strangers = old.filter(
     ({ real, isSorry, address }) => isKnown && !real && !isSorry && !addresses.has(address),
@@ -81,10 +86,10 @@ function planService(
   const hadQuorum = isKnown && before !== undefined && hasQuorum(before)
   const needed = Math.max(1, block.quorum + (hadQuorum ? -block.hysteresis : block.hysteresis))
   const weight = sumBy(servers, server => (server.isAlive ? server.real.weight : 0))
-  const isSorry = weight < needed && block.sorryServer !== undefined
+  const usesSorryServer = weight < needed && block.sorryServer !== undefined
   const withdraw = (plan: ServerPlan) => ({ ...plan, weight: plan.real.inhibitOnFailure ? 0 : undefined })
   const sorry = configured.members.flatMap(member =>
-    member.isSorry ? { ...member, weight: isSorry ? 1 : idleWeightOfSorry(block) } : [],
+    member.isSorry ? { ...member, weight: usesSorryServer ? 1 : idleWeightOfSorry(block) } : [],
   )
   const isMissing = isKnown && before?.isMissing === true
   return {
@@ -96,7 +101,7 @@ function planService(
       // Somebody may have changed it with ipvsadm.
       scheduler: isKnown && before?.block.scheduler === block.scheduler ? before.scheduler : block.scheduler,
       isMissing,
-      members: [...(isSorry ? servers.map(withdraw) : servers), ...strangers, ...sorry],
+      members: [...(usesSorryServer ? servers.map(withdraw) : servers), ...strangers, ...sorry],
       load: before?.load,
     },
     isRemade: before !== undefined && !isKnown,
@@ -107,7 +112,7 @@ function planService(
   }
 }
 
-function listFormers(pool: SimulatedPool | undefined): ServerBeforeReload[] {
+function listServersBefore(pool: SimulatedPool | undefined): ServerBeforeReload[] {
   if (pool === undefined) return []
   const isReplaced = isReplacedBySorry(pool)
   // With a quorum of 1, only the death of all real servers calls the sorry server.

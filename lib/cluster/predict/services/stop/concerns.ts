@@ -1,6 +1,8 @@
 /**
- * Judges whether a server can be stopped without affecting clients: its weights, its connections, and the order of the steps
- * so far.
+ * Judges whether a server can be stopped without affecting clients: its weights, its connections, and the order of the steps so
+ * far.
+ * In `DrainProgress`, `uses` are its pools in any balancer, `shares` its virtual servers of IPVS, and `serving` those of them
+ * that send it clients. `isActive`: that director has the clients. `own`: the entries of this server in a pool.
  */
 
 import { addressesOf } from '@lvs/host/addresses'
@@ -75,14 +77,14 @@ export function* judgeLeading({ host, leading }: DrainProgress): Generator<Conce
 /** Warns if the server still gets new clients, or would get them after a failover. */
 export function* judgeWeights(
   progress: DrainProgress,
-  courses: readonly PredictedServiceImpact[],
+  serviceImpacts: readonly PredictedServiceImpact[],
 ): Generator<Concern> {
   const { host, uses } = progress
   const serving: PoolUse[] = uses.filter(({ isServing }) => isServing)
   if (serving.length === 0) return
   const active: PoolUse[] = serving.filter(({ isActive }) => isActive)
   const { services, about } = describeUses(active.length > 0 ? active : serving, progress)
-  const seconds: number = findMax(courses, ({ noticed }) => noticed?.most)
+  const seconds: number = findMax(serviceImpacts, ({ noticed }) => noticed?.most)
   const common = {
     state: 'WARNING',
     because: `${host.name} is not drained on ${joinWords(describeUses(serving, progress).directors)}`,
@@ -103,7 +105,10 @@ export function* judgeWeights(
       }
 }
 
-/** Reports the clients that the server still has, or that come back although it has weight 0. */
+/**
+ * Reports the clients that the server still has, or that come back although it has weight 0. `sticky` are the virtual servers
+ * with persistent clients, and `reusable` counts the ended connections that conn_reuse_mode 0 would use again.
+ */
 export function* judgeClients(progress: DrainProgress): Generator<Concern> {
   const { host, uses, open, flows, sticky, remembered: saved, reusable } = progress
   const busy = uses.filter(
@@ -120,7 +125,7 @@ export function* judgeClients(progress: DrainProgress): Generator<Concern> {
   const uncounted: string = proxy
     ? `${proxy.balancer.name} does not show the agent its connections`
     : `${directors} has entries for ${host.name}, but its agent does not report which of them are open`
-  // Before the drain, the connections of a proxy would be a needless doubt.
+  // If a proxy does not show its connections, that only matters once the server is drained.
   if (open === undefined && !(proxy && uses.some(({ isServing }) => isServing)))
     yield reportUncounted(uncounted, about, list, wait)
   const left = [(open ?? 0) > 0 && count(open ?? 0, 'open connection'), flows > 0 && count(flows, 'UDP flow')]
@@ -164,7 +169,7 @@ export function* judgeClients(progress: DrainProgress): Generator<Concern> {
     }
 }
 
-/** Reports the impact that an earlier step has already had. */
+/** Reports the impact that an earlier step already has: a VIP removed before the service has stopped, or a harmful weight 0. */
 export function* judgeOrder(progress: DrainProgress): Generator<Concern> {
   const { host, shares, serving, service, binding, open = 0 } = progress
   const isRemoved = binding === 'removed' || binding === 'partly removed'

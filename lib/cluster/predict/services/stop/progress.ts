@@ -69,6 +69,7 @@ export interface DrainProgress {
   readonly binding: 'bound' | 'partly removed' | 'removed' | 'unknown'
 }
 
+/** Collects the pools, connections and VIPs that a server still has, on all directors. */
 export function findDrainProgress(cluster: Cluster, host: ServerOrHost): DrainProgress {
   const shares = listPlaces(cluster, host).map(place => ({
     ...place,
@@ -96,7 +97,7 @@ export function findDrainProgress(cluster: Cluster, host: ServerOrHost): DrainPr
       sumBy(udp, ({ own, pool }) => (pool.block.onePacket ? 0 : countEntries(own))),
       countMarkedFlows(active, host),
     ),
-    ...findSaved(drained, host),
+    ...findPersistentClients(drained, host),
     reusable: sumBy(reusing, ({ own, pool }) =>
       pool.key.startsWith('UDP') ? 0 : countEntries(own) - (countOpen(own) ?? 0),
     ),
@@ -156,6 +157,7 @@ function countEntries(members: readonly SimulatedServer[]): number {
   return sumBy(members, ({ entries }) => entries)
 }
 
+/** Counts the UDP entries of the server in the virtual servers of firewall marks, which have no protocol in their key. */
 function countMarkedFlows(active: readonly VirtualServerMembership[], { addresses }: ServerOrHost): number {
   const marks = active.filter(({ pool, own }) => pool.vip === undefined && countEntries(own) > 0)
   const flows = uniq(marks.map(({ director }) => director)).flatMap(
@@ -164,11 +166,13 @@ function countMarkedFlows(active: readonly VirtualServerMembership[], { addresse
   return sumBy(flows, ([address, entries]) => (addresses.includes(address) ? entries : 0))
 }
 
+/** True if persistent clients may keep coming to a server with weight 0. */
 export function keepsClients({ director, pool }: VirtualServerMembership): boolean {
   return pool.block.persistence !== undefined && director.kernel?.settings.expire_quiescent_template !== 1
 }
 
-function findSaved(
+/** Counts the persistent clients. Unless each director has read its whole list of connections, their number is unknown. */
+function findPersistentClients(
   drained: readonly VirtualServerMembership[],
   { addresses }: ServerOrHost,
 ): Pick<DrainProgress, 'sticky' | 'remembered'> {
@@ -185,6 +189,10 @@ function findSaved(
   }
 }
 
+/**
+ * Returns whether the service of the server runs and its VIPs are bound. Without an agent, a passing health check shows the
+ * first.
+ */
 function readAgent(
   cluster: Cluster,
   host: ServerOrHost,

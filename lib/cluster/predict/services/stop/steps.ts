@@ -1,4 +1,7 @@
-/** Lists the steps that take a server out of service, and marks those that are done. */
+/**
+ * Lists the steps that take a server out of service, and marks those that are done.
+ * In `DrainProgress`, `shares` are its virtual servers of IPVS. `uses` also has its pools in proxies: those with `membership`.
+ */
 
 import { ipvs } from '@lvs/balancers/ipvs'
 import { isPaused, type ServerAdminState, type SwitchRequest } from '@lvs/balancers/pools'
@@ -50,6 +53,7 @@ export function listReturnSteps({ host, uses }: DrainProgress): WorkStep[] {
   return switchAll(uses, 'ready', host.name).map(action => ({ status: 'later', action: elsewhere(action) }))
 }
 
+/** Gives each step its status. The first one that is not done is `next`, or `unknown` if no check can see it. */
 function toSteps(drafts: readonly Draft[]): WorkStep[] {
   const next = drafts.findIndex(([isDone]) => isDone !== true)
   return drafts.map(([isDone, action, detail], at) => ({
@@ -108,6 +112,7 @@ function listUndrained(uses: readonly PoolUse[]): PoolUse[] {
   )
 }
 
+/** Drafts the drain: weight 0 on the standbys, then on the active directors, the proxies, and the wait for the connections. */
 function* draftDrain(
   progress: DrainProgress,
   isSeen: boolean,
@@ -179,6 +184,7 @@ function hidesWeight({ own, pool }: VirtualServerMembership): boolean {
   return pool.isMissing && own.some(({ real }) => (real?.weight ?? 0) > 0)
 }
 
+/** Drafts the step that gives the server weight 0 in these virtual servers. A sorry server needs none. */
 function drain(shares: readonly VirtualServerMembership[], host: string): Draft[] {
   const weighted = shares.filter(({ own }) => own.some(({ isSorry }) => !isSorry))
   if (weighted.length === 0) return []
