@@ -12,13 +12,13 @@ import type { Report } from '#wire/report.ts'
 import type { DirectAnswer, Snapshot } from '#wire/snapshot.ts'
 import { findLimits, isExpiring } from '#wire/website-answers.ts'
 
-/** For this many days, a certificate that cannot be seen still counts. Somebody may renew it unseen. */
+/** For this many days, a saved certificate stands in for one that no check can see. After that, it may have been renewed. */
 export const savedDays: number = 3
 export const dayMs: number = 86_400_000
 
 /**
- * Lists the certificates of each service with thresholds: at its VIP, on its real servers, and on the directors that serve
- * it. `chosen` is the state from --state.
+ * Lists the certificates of each service that has expiry thresholds: at its VIP, on its real servers, and on the directors that
+ * serve it. An entry without `chain` is one that no check has seen. `chosen` is the state from --state.
  */
 export function listCertificates(snapshot: Snapshot, chosen?: State): Certificate[] {
   const { layout, reports, ended, lastCertificates = [] } = snapshot
@@ -47,7 +47,7 @@ export function listCertificates(snapshot: Snapshot, chosen?: State): Certificat
   })
 }
 
-/** True if a saved certificate stands in for one that cannot be seen. One that alarms does so until --confirm-repair. */
+/** True if a saved certificate may stand in for one that cannot be seen. One near its expiry does so until --confirm-repair. */
 function stillCounts({ chain, time, limits }: Certificate, { ended, occurrences }: Snapshot): boolean {
   if (chain === undefined) return false
   const alarms: boolean = chain.end - time < (limits.warning + savedDays) * dayMs
@@ -62,7 +62,7 @@ export function listAllCertificates(snapshot: Snapshot, chosen?: State): Certifi
 function listWebsiteCertificates({ websites, ended }: Snapshot, chosen?: State): Certificate[] {
   const all = (websites?.visits ?? []).flatMap(({ service, standby, name, answer }): Certificate | [] => {
     if (answer?.certificate === undefined || answer.certificate.isForeign) return []
-    // Its issuer may have renewed it since.
+    // Skip a saved response whose certificate has only reached the threshold since: it may have been renewed.
     if (isExpiring(answer, ended) && !isExpiring(answer, answer.time)) return []
     const { subject, end, issuer } = answer.certificate
     const limits = { ...findLimits(answer.certificate), state: chosen }
@@ -75,6 +75,7 @@ function listWebsiteCertificates({ websites, ended }: Snapshot, chosen?: State):
 
 type CertificateAtHost = Pick<Certificate, 'host' | 'chain'>
 
+/** Lists the certificate of each director for a service that a proxy on the directors serves. Only IPVS has a `scheduler`. */
 function listOnDirectors(
   { key, scheduler }: VirtualService,
   ofVip: CertificateChain | undefined,
@@ -87,14 +88,14 @@ function listOnDirectors(
       return { host, chain: end === ofVip?.end ? ofVip : { subject: ofVip?.subject ?? '', end } }
     const services = views.find(view => view.host === host)?.services
     const own = services?.find(service => service.key === key)
-    // The VIP shows the certificate of its owner.
+    // Omit a director without this service, and the VIP owner, whose certificate the VIP shows. Any other one is unseen.
     return services !== undefined && (own === undefined || own.isHeld) ? [] : { host }
   })
 }
 
 /**
- * Returns the snapshot as it would be if no certificate were about to expire. One that has expired stays a fault.
- * It is the same object if there is none.
+ * For `--certificates ignore`: returns the snapshot as it would be if no certificate were about to expire.
+ * An expired one stays a fault. Returns the same object if no certificate is about to expire.
  */
 export function ignoreExpiring(snapshot: Snapshot): Snapshot {
   const forgiveReport = (each: Report): Report => {
@@ -104,7 +105,7 @@ export function ignoreExpiring(snapshot: Snapshot): Snapshot {
   const forgiveAnswer = (each: DirectAnswer): DirectAnswer => {
     const { problem, ...well } = each
     const isWarning: boolean = problem?.rule === 'certificate-expires' && !problem.doesHurt
-    // Without the date, listCertificates() lacks it.
+    // Keep a warning without an expiry date, because listCertificates() could not report that certificate instead.
     return isWarning && each.certificateEnd !== undefined ? well : each
   }
   const { websites } = snapshot

@@ -56,8 +56,8 @@ export interface Cluster
   /** From `withoutBriefFailures`: the failures that are too new for a notification. */
   readonly brief?: readonly Problem[]
   /**
-   * True if the model is for a service of the monitoring system.
-   * The occurrences then decide about lost servers, and about the traces of incidents.
+   * True if the model is for a service of the monitoring system, and not for a person.
+   * Then a lost server gets its grace period, and the log lines of an earlier incident cause no alarm.
    */
   readonly isForNotification?: boolean
   /** The state and the perfdata of each check. */
@@ -65,6 +65,7 @@ export interface Cluster
   readonly certificates: readonly Certificate[]
   /** When this run and the earlier ones have first and last seen each problem. */
   readonly occurrences: readonly Occurrence[]
+  /** For each value of `--about`: when this monitoring node has taken the service over from another node. */
   readonly terms: TakeoverTimes | undefined
   readonly settings: ClusterSettings
   /** What the checks could not check. */
@@ -73,7 +74,7 @@ export interface Cluster
   readonly isVouched: (target: Service | string | undefined) => boolean
   /** The state from which the failover simulation starts. */
   readonly situation: SimulatedCluster
-  /** True if no host was queried, so the situation is that to which the files lead. */
+  /** True if no host was queried. `situation` is then the state after a healthy start with these files. */
   readonly isFilesOnly: boolean
   /** True if it comes from a saved snapshot, so the same prediction gives the same result later. */
   readonly isSaved?: boolean
@@ -84,7 +85,7 @@ export interface Cluster
 /** The default grace period in seconds: enough for the reboot of a server. */
 const usualGrace: number = 300
 
-/** A snapshot, with its model if the run has needed that to save its state. Whoever changes the snapshot drops the model. */
+/** A snapshot, and its model if the run has built that already. Code that changes the snapshot must omit `cluster`. */
 export interface TakenSnapshot {
   readonly snapshot: Snapshot
   readonly cluster?: Cluster | undefined
@@ -104,6 +105,7 @@ function withSharedCauses(cluster: Cluster): Cluster {
   return joined
 }
 
+/** Runs the four stages: normalize, evaluate, weigh and group. `chosen` are the states that the user has given to rules. */
 function buildCluster(taken: Snapshot, chosen: ReadonlyMap<string, State>): Cluster {
   const facts: Facts = normalize(taken)
   const { snapshot, roles: _roles, findings: _findings, ...parts } = facts
@@ -161,7 +163,7 @@ function rateResults({ snapshot, findings }: Facts, evaluated: readonly Problem[
   })
 }
 
-/** Sets aside the client failures that are too new for a notification. A short burst from some outside client must wake nobody. */
+/** Regroups the faults without the client failures that are too new for a notification. These move to `brief`. */
 export function withoutBriefFailures(cluster: Cluster): Cluster {
   const brief: Problem[] = cluster.problems.filter(isBrief)
   if (brief.length === 0) return cluster

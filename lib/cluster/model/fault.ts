@@ -6,11 +6,12 @@ import type { Problem } from './problem.ts'
 
 /** One fault, with everything that the checks report about it. */
 export interface Fault {
+  /** The problem that no other one explains. `consequences` are the problems that it explains. */
   readonly cause: Problem
   /** The cause itself, and the same problem of other hosts or checks. */
   readonly alike: readonly Problem[]
   readonly consequences: readonly Problem[]
-  /** The consequences that it may explain, but need not. */
+  /** The consequences for which it is only a possible cause. */
   readonly uncertain: ReadonlySet<Problem>
   readonly state: State
   /** The worst that its problems mean for clients. */
@@ -25,16 +26,16 @@ export interface Fault {
   readonly impacts: readonly ClientImpact[]
   /** The faults whose problems it has taken as consequences, because they share its change or its symptom. */
   readonly absorbed?: readonly Fault[]
-  /** What its pools have in common, if it has joined them for that. */
+  /** Set if this fault merges several failing pools: what their servers have in common. */
   readonly shared?: SharedCause
 }
 
-/** The place at which the connections to a server fail. */
+/** Where the connections to a server fail: at its `name`, on the network path (`way`), at its `port`, or in its `program`. */
 export type FailureLocation = ReturnType<typeof locateDefect>
 
 /** What the servers that fail together have in common. */
 export interface SharedPart {
-  /** `all`: the path to each server of some directors. */
+  /** `all`: the directors reach no server at all. `servers`: the pools only have the same servers. */
   readonly kind: 'all' | 'subnet' | 'port' | 'resolver' | 'servers'
   /** Identifies it among others of its kind: `192.0.2.0/24`, `8080`. */
   readonly name?: string | undefined

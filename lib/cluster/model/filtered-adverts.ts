@@ -6,8 +6,8 @@ import type { HostView, Instance } from '#wire/answer.ts'
 import type { SentProblem } from '#wire/report.ts'
 
 /**
- * Returns the problems of a firewall that drops the adverts of another director.
- * It may drop multicast adverts only from some senders.
+ * Returns the problems of those firewall rules of a director that drop the multicast adverts of another director.
+ * The agent sends each such rule with the senders that it drops, but does not know the addresses of the other directors.
  */
 export function listAdvertDrops(
   { host, instances = [], advertFilter }: HostView,
@@ -17,6 +17,7 @@ export function listAdvertDrops(
   const known = advertFilter.senders
     .map(text => ({ text, span: readAddressRange(text) }))
     .toSorted((one, other) => sizeOf(one.span) - sizeOf(other.span))
+  // The smallest listed network that contains a source address stands for it. '' stands for all other addresses.
   const classify = (source: string) =>
     known.find(({ span }) => contains(span, readAddressRange(source)))?.text ?? ''
   const others = views.flatMap(view => (view.host === host ? [] : (view.instances ?? [])))

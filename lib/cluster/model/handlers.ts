@@ -3,9 +3,12 @@ import type { Facts } from './facts.ts'
 import type { ClusterParts } from './parts.ts'
 import type { Problem } from './problem.ts'
 
-/** What only the whole cluster knows about the problems of one rule. `all` are the open problems of all rules. */
+/**
+ * Optional hooks with which the cluster model treats the problems of one rule specially.
+ * `all` are the problems of all rules that are not OK.
+ */
 export interface RuleHandler {
-  /** True if the finding of a single check is the usual state of this cluster. */
+  /** True if the finding of a single check is normal in this cluster. The model then drops it. */
   readonly isUsual?: (finding: Problem, facts: Facts) => boolean
   /** Returns what the finding of a single check means in this cluster. */
   readonly interpret?: (finding: Problem, facts: Facts) => Problem

@@ -19,6 +19,7 @@ import {
   type ObservedInstance,
 } from './parts.ts'
 
+/** A report is the result of one check. A view is what an agent has sent about its host, so a silent host has none. */
 export function listHosts(
   snapshot: Snapshot,
   findVip: ClusterParts['findVip'],
@@ -63,6 +64,7 @@ export function observeUp(view: HostView | undefined, reports: readonly Report[]
   return new Observation(view ? true : joinFacts(reports).isUp)
 }
 
+/** Returns the keepalived.conf of a director, or an empty model if it is unknown. `next` is an edit that is not loaded yet. */
 function readConfiguration(name: string, { sources = [], origins = [], reports }: Snapshot) {
   const source: DirectorConfiguration = findNamed(sources, name) ?? {
     name,
@@ -78,6 +80,7 @@ function readConfiguration(name: string, { sources = [], origins = [], reports }
   }
 }
 
+/** Returns the observed state of a director. `holdsFloating`: it has an address that a script moves, and not keepalived. */
 function readDirector(
   view: HostView | undefined,
   reports: readonly Report[],
@@ -88,7 +91,7 @@ function readDirector(
   const { keepalivedRuns = true, failing = [], stuck = [], lostAdverts = [], ...facts } = joinFacts(reports)
   const runs: boolean | undefined =
     instances && keepalivedRuns && instances.every(({ role }) => role !== 'stopped')
-  const isUnheard: boolean = view !== undefined && listAdvertDrops(view, snapshot.views).length > 0
+  const dropsIncomingAdverts: boolean = view !== undefined && listAdvertDrops(view, snapshot.views).length > 0
   return {
     keepalived: new Observation(runs),
     manager: view?.manager,
@@ -99,7 +102,7 @@ function readDirector(
     failing,
     stoppers: readStoppingScripts(reports),
     stuck,
-    lostAdverts: isUnheard ? [...lostAdverts, 'in' as const] : lostAdverts,
+    lostAdverts: dropsIncomingAdverts ? [...lostAdverts, 'in' as const] : lostAdverts,
     isActive:
       holdsFloating || instances?.length === 0 || instances?.some(({ held }) => held.length > 0) === true,
     table: new Observation(table && new Map(table.map(row => [row.key, row]))),
@@ -110,7 +113,7 @@ function readDirector(
     shares: reports.flatMap(({ shares = [] }) => shares),
     whyNoServices: view?.whyNoServices,
     history: new Observation(history),
-    // A difference that the measurement cannot prove is not corrected. A log is often exact only to a second.
+    // Ignore a clock offset within the error of its measurement, or within one second: a log is often no more exact.
     clock: { ...clock, ahead: Math.abs(clock.ahead) > Math.max(1_000, clock.error) ? clock.ahead : 0 },
   }
 }
@@ -126,6 +129,7 @@ function readStoppingScripts(reports: readonly Report[]): Director['stoppers'] {
   )
 }
 
+/** Marks an instance that is only in FAULT state because of leader scripts, which fail on a database follower on purpose. */
 function markFollower(
   instance: Instance,
   failing: readonly FailingTracker[],
@@ -149,19 +153,20 @@ export function findRole({ role, isFollower }: ObservedInstance): Instance['role
 function readRealServer(
   all: readonly ObservedFacts[],
 ): Pick<ClusterRealServer, 'listens' | 'usesGatewayVip' | 'binding' | 'hasVipsElsewhere'> {
-  const holdsOnce = (fact: 'listens' | 'usesGatewayVip'): Observation => {
+  const isTrueForAnyVip = (fact: 'listens' | 'usesGatewayVip'): Observation => {
     const known: boolean[] = all.flatMap(each => each[fact] ?? [])
     return new Observation(known.length === 0 ? undefined : known.includes(true))
   }
   const vips = all.flatMap(each => each.vips ?? [])
   return {
-    listens: holdsOnce('listens'),
-    usesGatewayVip: holdsOnce('usesGatewayVip'),
+    listens: isTrueForAnyVip('listens'),
+    usesGatewayVip: isTrueForAnyVip('usesGatewayVip'),
     binding: new Observation(findBinding(vips)),
     ...(vips.some(({ elsewhere }) => elsewhere > 0) && { hasVipsElsewhere: true }),
   }
 }
 
+/** Returns whether a real server has the VIPs that it needs. Undefined if it needs none, or if that is unknown. */
 function findBinding(
   vips: readonly NonNullable<ObservedFacts['vips']>[],
 ): 'bound' | 'partly removed' | 'removed' | undefined {

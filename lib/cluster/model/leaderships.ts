@@ -19,7 +19,7 @@ export function findLeaderships({ leaderScripts }: Snapshot, directors: readonly
   }))
 }
 
-/** The instances that track a script, themselves or through their sync group. */
+/** The VRRP instances that track a script, themselves or through their sync group. They are not database followers. */
 export function listFollowers(
   { instances, syncGroups }: DescribedModel,
   script: string,
@@ -32,6 +32,7 @@ export function listFollowers(
   return instances.filter(instance => tracks(instance) || grouped.has(instance.name))
 }
 
+/** Returns the role of a director for a leader script. Undefined if its host is down, or if no instance tracks the script. */
 function readCandidate(director: Director, script: string): LeaderCandidate | undefined {
   if (!director.isUp.or(true)) return undefined
   const isScript = ({ kind, name }: TrackerRef): boolean => kind === 'script' && name === script

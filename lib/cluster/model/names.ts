@@ -23,7 +23,11 @@ export function chooseSsCommand(service: VirtualService): string {
 /** The length of a sentence. `short` omits what clients would get. `terse` also omits the address of a host that has a name. */
 export type SentenceLength = 'whole' | 'short' | 'terse'
 
-/** Returns the sentence of a problem with host names filled in, for a reader who does not know where the check ran. */
+/**
+ * Returns the sentence of a problem for a reader who does not know where the check ran. It fills in the placeholders of the
+ * sentence: `host`, `asker` (the host that has sent a request), `peer` (the other director of a comparison), `pair` (both),
+ * `forecast` (what clients would get) and `address`. A sentence that does not show its host gets the prefix `on lvs1, `.
+ */
 export function describeProblem(
   problem: Problem,
   parts: ClusterParts,
@@ -50,6 +54,7 @@ export function describeProblem(
   return isClear ? tidy(text) : `on ${host}, ${tidy(text)}`
 }
 
+/** True if the sentence of a problem names the host that the problem is on. */
 export function namesHost(problem: Problem, parts: ClusterParts): boolean {
   const isHost = ({ of, address }: Placeholder) => of === 'host' || isOwnAddress(address, problem, parts)
   return partsOf(problem.text).some(part => typeof part !== 'string' && isHost(part))

@@ -29,6 +29,7 @@ export class Observation<Value = boolean> {
   }
 }
 
+/** The hosts, VIPs and services of a cluster, without any problem or verdict. */
 export interface ClusterParts {
   readonly name: string
   /** Only one host was checked. */
@@ -91,7 +92,7 @@ export interface Director
   /** Its instances, each with its role and its trackers. */
   readonly instances: Observation<readonly ObservedInstance[]>
   readonly failing: readonly FailingTracker[]
-  /** The tracked scripts with a command that stops keepalived, and whether that moves the VIPs. */
+  /** The tracked scripts with a command that stops keepalived, and whether that moves the VIPs, by their names. */
   readonly stoppers: ReadonlyMap<string, KnownValues['movesVips']>
   /** The instances that cannot become MASTER until keepalived restarts. */
   readonly stuck: readonly string[]
@@ -108,7 +109,7 @@ export interface Director
   readonly kernel: Observation<SimulatedIpvsState>
   /** Its sync daemon should run, but does not. */
   readonly lacksSyncDaemon: boolean
-  /** Advice about the shares of connections. */
+  /** Advice of its agent about uneven shares of connections, and about real servers close to their uthreshold. */
   readonly shares: readonly SentProblem[]
   readonly history: Observation<LogHistory>
   /** Milliseconds by which its clock is proven to be ahead, and the largest possible error of this value. */
@@ -122,11 +123,11 @@ export interface ObservedInstance extends Instance {
 
 export interface Vip {
   readonly address: string
-  /** undefined unless a script moves it. */
+  /** Set for a floating address: one that a script moves between the directors, and not keepalived. */
   readonly floating: FloatingAddress | undefined
   /** The directors that have it, according to their agents. */
   readonly holders: readonly string[]
-  /** The instance that moves it, by the names of the directors that know whether they have it. */
+  /** The VRRP instance of this VIP on each director. It omits the directors that have not reported whether they have the VIP. */
   readonly instances: ReadonlyMap<string, Instance>
   /** True if each director has reported whether it has this VIP, or is down. */
   readonly isCertain: boolean
@@ -144,7 +145,7 @@ export interface DirectorTree extends Tree {
   readonly reload?: string | undefined
 }
 
-/** The part of an `DirectorTree` that belongs to one service. */
+/** The part of a `DirectorTree` that belongs to one service. */
 export interface ServiceBranch extends DirectorTree {
   /** This director has the clients of the service. */
   readonly isActive: boolean
@@ -190,6 +191,7 @@ export interface LeaderCandidate {
   /** The names of its instances that follow the script. */
   readonly instances: readonly string[]
   readonly vips: readonly string[]
+  /** True if one of these instances is MASTER. */
   readonly isHolder: boolean
   /** Unknown too if keepalived does not run the script. */
   readonly role: 'leader' | 'follower' | 'unknown'

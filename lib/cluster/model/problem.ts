@@ -1,3 +1,9 @@
+/**
+ * The central type of the cluster model, `Problem`, with small predicates. A problem inherits `shows`, the component that it
+ * shows to fail without saying why (such as `service`, or `member` for a server that keepalived has removed), and `breaks`, the
+ * components that fail because of it. `values.reason` is the rule of the failure behind a summarizing finding.
+ */
+
 import type { Action, CausalLinks, EvidenceBasis, Impact, ProblemSubjects } from '@lvs/host/findings'
 import type { State } from '@lvs/plugin'
 import type { Phrase } from '@lvs/plugin/text'
@@ -38,6 +44,7 @@ export interface Problem
     Pick<Report, 'host' | 'check' | 'peer'> {
   readonly rule: RuleId
   readonly variant?: string
+  /** What clients get: `all fail`, `some fail`, `slow`, `nothing yet` or `unknown`. */
   readonly clients: Impact
   readonly values: KnownValues
   readonly place: Place
@@ -55,7 +62,7 @@ export interface Problem
   readonly isDoubted?: true
   /** Its first action ends it, so nobody needs to search for its cause. */
   readonly hasOwnFix?: true
-  /** The action with which a person ends its alarm, because no visitor shows a repair. */
+  /** The action with which a person ends its alarm, if no client traffic can prove a repair. */
   readonly confirmation?: Action | undefined
   /** From `weigh`: if clients are affected, the state of the service Clients, and for which targets. */
   readonly impact?: {
@@ -77,7 +84,7 @@ export type Place = (typeof places)[number]
  */
 export type ServedBy = 'real server' | 'director' | 'backend'
 
-/** Reads that from the role, which agents only send for the problems of `--local-service`. */
+/** Returns what answers the clients of a problem. Only the problems of `--local-service` have a `role`. */
 export function findServedBy({ values: { role } }: Pick<Problem, 'values'>): ServedBy {
   if (role === undefined) return 'real server'
   return role === 'proxy' ? 'backend' : 'director'
@@ -154,9 +161,8 @@ export function shareService({ services }: Problem, other: Problem): boolean {
 }
 
 /**
- * Returns what a problem is based on: an observation, an inference or a risk.
- * A check joins a cause with its effects, so a finding may claim more than its rule.
- * Some rules are known only to a newer agent.
+ * Returns how a problem knows about its impact: `observed`, `inferred`, `risk` or `lint`. A finding that claims an impact which
+ * its rule has not observed is `inferred`. The default is for a rule that only a newer agent knows.
  */
 export function findBasis(problem: Problem): EvidenceBasis {
   const { check, rule, place } = problem
@@ -169,7 +175,7 @@ export function isBrief({ rule, values: { lasted = minSecondsForNotification } }
   return hasTrait(rule, 'of traffic') && lasted < minSecondsForNotification
 }
 
-/** The problems that share the cause of a fault, and their consequences. */
+/** All problems of a fault: its cause on each host (`alike`), and its consequences. */
 export function problemsOf({
   alike,
   consequences,

@@ -12,8 +12,8 @@ import type { DirectorTree } from './parts.ts'
 const sums = new WeakMap<readonly Served[], Map<string, Traffic[]>>()
 
 /**
- * Adds the traffic from the logs of each real server to a tree.
- * Virtual servers that no log can tell apart get the very same object.
+ * Adds the traffic from the logs of each real server to the IPVS tree of a director.
+ * Virtual servers that no log can tell apart get the same `Traffic` object, so that later steps count it only once.
  */
 export function addServedTraffic(tree: DirectorTree, { views, layout }: Snapshot): DirectorTree {
   const byHost = new Map(views.flatMap(({ host, served }) => (served ? [[host, served] as const] : [])))
@@ -31,6 +31,10 @@ export function addServedTraffic(tree: DirectorTree, { views, layout }: Snapshot
   return { ...tree, pools }
 }
 
+/**
+ * Returns the traffic that a real server has logged for one TCP service.
+ * Its logs have keys such as `192.0.2.10:80` (the VIP), or with NAT only the port of the real server.
+ */
 function findTraffic(
   served: readonly Served[],
   { address }: Server,
@@ -40,8 +44,9 @@ function findTraffic(
   if (isUdpMark || !(isMark || key.startsWith('TCP '))) return []
   const { host, port: ofServer } = splitAddress(address)
   const isNat: boolean = servers.find(server => server.address === host)?.method === 'NAT'
+  // undefined accepts any port: a firewall mark and port 0 stand for all ports.
   const expected: number | undefined = isNat && ofServer ? ofServer : isMark ? undefined : port || undefined
-  // A firewall mark and port 0 stand for all ports.
+  // True if the key of a log belongs to this service.
   const fits = (own: string): boolean => {
     const ownPort: number = Number(own.split(':').at(-1))
     const formatted: string = isNat ? `${ownPort}` : formatEndpoint(vip ?? '', ownPort)

@@ -23,6 +23,7 @@ import { indexBranches, listTrees, readConfigured } from './trees.ts'
 
 type Finders = Pick<ClusterParts, 'directors' | 'realServers' | 'findDirector' | 'findVip' | 'leaderships'>
 
+/** A tree has the websites and pools of one balancer on one director. A branch is its part for one service. */
 export function makeServices(snapshot: Snapshot, finders: Finders): Pick<ClusterParts, 'services' | 'trees'> {
   const { layout, direct = [] } = snapshot
   const index = new AddressIndex(layout)
@@ -38,6 +39,7 @@ export function makeServices(snapshot: Snapshot, finders: Finders): Pick<Cluster
     const branches: ServiceBranch[] = listBranches(configured.key, finders.findVip(configured.vip))
     const { websites, pools } = branches[0] ?? readConfigured(configured, findDirect(configured.key), index)
     const asked = results.filter(({ isUnconfirmed }) => !isUnconfirmed)
+    // A database follower may reject a request that needs the leader. That is no fault, so its response is omitted.
     const isRefusal = ({ host, problem }: DirectAnswer): boolean =>
       hasTrait(problem?.rule, 'answered') && isFollowerOf(configured.vip ?? '', host, finders.leaderships)
     const { holders } = finders.findVip(configured.vip)
@@ -86,27 +88,30 @@ function indexDirect(results: readonly RequestResult[]): Service['findDirect'] {
 }
 
 /**
- * Returns whether a service works on one director. A program may treat its own address differently from the VIP.
- * So an error of a standby only counts if the VIP owner lacks it, or if the VIP fails too.
+ * Returns whether a service works on one director. For a standby, that follows from a request to its own address.
+ * A program may treat that address differently from the VIP, so an error only counts if the VIP owner does not give the same one
+ * at its own address, or if the VIP fails too.
  */
 function findAnswerOn(host: string, service: Service, { findDirector, findVip }: Finders): Observation {
   const { holders } = findVip(service.vip)
   if (holders.includes(host)) return service.answers
   const own = service.direct.find(each => each.host === host)
   const seen = findDirector(host)?.sockets.find(({ key }) => key === service.key)
-  const usual = service.direct.find(each => holders.includes(each.host))
-  // Its own address may belong to another program, such as the web server behind the proxy.
+  const ofVipOwner = service.direct.find(each => holders.includes(each.host))
+  // Unless the socket of the service listens on this address too, another program answers there, such as a local backend.
   const isOfService = seen === undefined || seen.socket === 'open' || seen.socket === 'forwarded'
   const isStandby = holders.length > 0 || (seen !== undefined && service.answers.or(false))
   const judge = (): boolean | undefined => {
     if (own === undefined || !isStandby || seen?.isHeld || seen?.socket === 'not started') return undefined
     if (own.problem === undefined) return isOfService || undefined
-    const isOwn = usual === undefined ? seen?.socket === 'open' : usual.problem?.rule !== own.problem.rule
-    return isOwn || (isOfService && !service.answers.or(true)) ? false : undefined
+    const isOnlyHere =
+      ofVipOwner === undefined ? seen?.socket === 'open' : ofVipOwner.problem?.rule !== own.problem.rule
+    return isOnlyHere || (isOfService && !service.answers.or(true)) ? false : undefined
   }
   return new Observation(judge())
 }
 
+/** Returns for each service with NAT the VIPs that can be the gateway of its real servers. */
 export function listGateways<Own extends VirtualService>({
   directors,
   services,

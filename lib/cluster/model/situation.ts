@@ -13,6 +13,7 @@ import { findRole } from './hosts.ts'
 import { listFollowers } from './leaderships.ts'
 import type { ClusterParts, Director, Leadership, ObservedInstance } from './parts.ts'
 
+/** Returns the present roles, failing trackers and IPVS tables of all directors. */
 export function makeSituation(parts: ClusterParts): SimulatedCluster {
   return addFollowers(
     { directors: parts.directors.map(director => readDirector(director, parts)) },
@@ -34,6 +35,7 @@ function readDirector(director: Director, parts: ClusterParts): Simulated {
     keepalived: runs === undefined ? (isUp.or(true) ? 'unknown' : 'host down') : runs ? 'running' : 'stopped',
     instances: Object.fromEntries(instances.flatMap(instance => readInstance(instance, director))),
     failing,
+    // The trackers whose state is unknown. `past` is absent if the agent has no log of the instance.
     unseen: keepDistinct(
       instances.flatMap(instance => (instance.past ? [] : listUnloggedTrackers(instance))),
     ).filter(tracker => !hasNamed(failing, tracker.name)),
@@ -46,7 +48,7 @@ function readDirector(director: Director, parts: ClusterParts): Simulated {
 
 function readInstance({ name, role, standing }: Instance, { stuck }: Director): [string, InstanceState][] {
   if (role === 'stopped' || role === 'unknown') return []
-  // If a script has failed since the start, the log does not mention the FAULT state.
+  // A failing tracker without a weight means FAULT. The log omits that state if the script has failed since the start.
   const isBarred =
     standing?.trackers.some(tracker => tracker.state === 'fails' && tracker.weight === 0) ||
     stuck.includes(name)
@@ -63,9 +65,9 @@ function listFailing({ instances, failing }: Director): TrackerRef[] {
 }
 
 /**
- * Returns the trackers of which the log shows neither a success nor a failure.
- * It omits those without a weight unless the instance is BACKUP: after their failure, it would not be MASTER.
- * It also omits interfaces, whose state the check reads from the kernel.
+ * Returns the trackers of an instance whose state is unknown, because the log shows neither a success nor a failure.
+ * One without a weight only counts for a BACKUP, because a MASTER proves that it passes.
+ * It omits interfaces, whose state the kernel shows, and trackers that keepalived ignores.
  */
 export function listUnloggedTrackers(instance: ObservedInstance): TrackerState[] {
   return (instance.standing?.trackers ?? []).filter(
@@ -84,14 +86,14 @@ function keepDistinct(trackers: readonly TrackerRef[]): TrackerRef[] {
 /** Returns the directors whose adverts a firewall keeps from this one. */
 function listBlockedAdvertSenders(director: Director, { directors }: ClusterParts): string[] {
   const [other, third] = directors.filter(each => each !== director)
-  // The fact does not name the sender, so only a pair is certain.
+  // `lostAdverts` only has the direction and not the other host, so it needs a cluster of exactly two directors.
   if (other === undefined || third !== undefined) return []
   return director.lostAdverts.includes('in') || other.lostAdverts.includes('out') ? [other.name] : []
 }
 
 /**
- * Lets each leader script fail on each director that is not MASTER, unless it is known to pass there.
- * Files and old logs do not show that.
+ * Lets each leader script fail on each director that is not MASTER, unless it is known to pass there. Such a script only passes
+ * on the leader of a database, but neither keepalived.conf nor an old log shows its failure on a follower.
  */
 export function addFollowers(
   situation: SimulatedCluster,

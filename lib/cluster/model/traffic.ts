@@ -59,18 +59,24 @@ export function mergeServiceTraffic(all: readonly ServiceTraffic[]): ServiceTraf
   }))
 }
 
+/**
+ * Returns the traffic of one balancer on one director, with the services that each entry covers.
+ * It prefers the total of the whole program to the traffic of single pools.
+ */
 export function listTreeTraffic({ traffic, websites, pools }: DirectorTree): ServiceTraffic[] {
   const whole: Traffic | undefined = chooseTraffic(traffic)
   const ofPools = pools.flatMap(pool =>
     listPoolTraffic(pool).map(traffic => ({ services: pool.services, traffic })),
   )
   if (whole === undefined) return mergeServiceTraffic(ofPools)
-  // Some ports may have no log. If no part has traffic of its own, all websites share one.
+  // The total covers the parts that have traffic of their own, because some ports may have no log.
+  // If no part has any, it covers all websites whose HTTP the proxy sees: `tls` is only passed through.
   const known = [...websites, ...pools].filter(each => each.traffic !== undefined)
   const parts =
     known.length > 0
       ? known
       : websites.filter(({ access }) => access?.some(access => access.protocol !== 'tls'))
+  // A pool that only shows connections is not in the total.
   const others: ServiceTraffic[] = ofPools.filter(each => each.traffic.source === 'connections')
   const unseen = new Set(others.flatMap(({ services }) => services))
   return [
@@ -80,9 +86,9 @@ export function listTreeTraffic({ traffic, websites, pools }: DirectorTree): Ser
 }
 
 /**
- * Returns the traffic thresholds for a subject; undefined if the site file has turned them off.
- * The requests of websites that share a pool are judged together, by the loosest thresholds.
- * `places` are the names of the subject, then the keys of its services.
+ * Returns the traffic thresholds for a subject; undefined if the site file has turned them off. `places` are lists of names, the
+ * most specific first: those of the subject, then the keys of its services. The cluster-wide setting comes last. If several names
+ * of one list have a threshold, as websites that share a pool may, the loosest one applies.
  */
 export function findTrafficThresholds(
   settings: readonly TrafficSetting[] = [],

@@ -73,6 +73,7 @@ function indexHosts(
   }
 }
 
+/** Builds the tree of IPVS on a director: one pool for each virtual server that is configured or in its table. */
 function readIpvs(
   view: HostView | undefined,
   { layout: { services }, timings = [] }: Snapshot,
@@ -83,7 +84,7 @@ function readIpvs(
   const table = director.table.or(undefined)
   if (table === undefined) return []
   const loads = view?.kernel?.services
-  // The agent omits the virtual servers without an established connection.
+  // The established connections of each virtual server. The agent omits the virtual servers that have none.
   const open = loads && new Map(loads.map(load => [load.key, load.open]))
   const counters = new Map(view?.counters?.map(counter => [counter.key, counter]))
   const traffic = Map.groupBy(
@@ -116,6 +117,7 @@ function readIpvs(
   return [{ director: director.name, balancer: ipvs, ...addWebsites(pools) }]
 }
 
+/** Completes the pools of IPVS to a tree: each gets one website without a name. */
 function addWebsites(pools: readonly Pool[]): Tree {
   return {
     pools,
@@ -182,7 +184,7 @@ export function listMissingWebsites(
     listPoolNames(next.websites.filter(({ names, isDefault }) => names.length === 0 || isDefault)),
   )
   const working = new Set(now.pools.flatMap(pool => (hasServer(pool) === 'no' ? [] : pool.name)))
-  // Each director may have a website under its own name.
+  // A website that is named after a director may exist only there, so it is not missing.
   const isOwn = (name: string): boolean =>
     directors.some(director => director.name.split('.')[0] === name.split('.')[0])
   const missing = now.websites.flatMap(({ names, routes }) => {

@@ -9,6 +9,7 @@ import type { Snapshot } from '#wire/snapshot.ts'
 import { observeUp } from './hosts.ts'
 import { type ClusterParts, Observation, type Vip } from './parts.ts'
 
+/** The statement of one director about whether it has a VIP. */
 type Claim = Pick<FloatingAddressState, 'host' | 'instance' | 'isHeld'>
 
 /** Returns a function that finds a VIP by its address. That includes the floating addresses of the site file. */
@@ -65,6 +66,7 @@ function listClaims({ floating = [] }: Layout, ordered: readonly HostView[]): Ma
   for (const each of floating) {
     for (const { host, instance, isHeld } of listFloatingStates(each, ordered)) {
       if (isHeld === undefined) continue
+      // The instance does not list a floating address. Put it into `held`, so that `hasMaster` sees it.
       const held = isHeld || instance.role === 'MASTER' ? [each.address] : instance.held
       claims.getOrInsert(each.address, []).push({ host, instance: { ...instance, held }, isHeld })
     }

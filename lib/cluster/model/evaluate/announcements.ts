@@ -20,19 +20,24 @@ import { isVipSilent } from './moved-addresses.ts'
 
 /** Seconds for which a Cisco router keeps an ARP entry. */
 const maxEntrySeconds = 4 * 3_600
-/** Seconds. In an ordinary failover, both directors change their roles within this time. */
-const handOver = 5
+/** The seconds within which both directors change their roles in an ordinary failover. */
+const maxHandoverSeconds = 5
 
+/**
+ * Reports the VIPs whose ARP entry on the monitoring host points to the wrong director. For a silent VIP without an entry, it
+ * searches the logs for a past split brain. A snapshot only has `neighbours` if a VIP has failed.
+ */
 export function judgeAnnouncements(facts: Facts): Problem[] {
   const { snapshot } = facts
   const { neighbours, views } = snapshot
   if (neighbours === undefined) return []
   const findVipOwner = ({ holders, isCertain }: Vip): string | undefined =>
     isCertain && holders.length === 1 ? holders[0] : undefined
+  // An entry only has a `holder` if it is wrong: that director had the VIP, but the entry pointed to another one.
   const stale = neighbours.filter(
     ({ vip, holder }) => holder !== undefined && holder === findVipOwner(facts.findVip(vip)),
   )
-  // No ARP entry leads to a routed VIP.
+  // A routed VIP lies outside the networks of its director, so it needs no ARP entry.
   const seen = new Set([...neighbours.map(({ vip }) => vip), ...views.flatMap(({ routed = [] }) => routed)])
   const unseen = facts.vips.filter(
     vip => !seen.has(vip.address) && findVipOwner(vip) && isVipSilent(vip.address, snapshot),
@@ -68,7 +73,7 @@ function reportStale(entries: readonly VipNeighbour[], vipOwner: Director): Find
 
 /**
  * Reports a past split brain: another director has left the MASTER role long after the VIP owner has taken it, so both were
- * MASTER.
+ * MASTER. `past.idle.seconds` is the time since a director has left that role.
  */
 function guessSplit(vips: readonly Vip[], vipOwner: Director, { began }: Snapshot): Finding[] {
   const splits = vips.flatMap(({ address, instances }) => {
@@ -77,7 +82,7 @@ function guessSplit(vips: readonly Vip[], vipOwner: Director, { began }: Snapsho
     return [...instances].flatMap(([other, { past }]) =>
       other !== vipOwner.name &&
       past?.idle?.isExact &&
-      past.idle.seconds < Math.min(age - handOver, maxEntrySeconds)
+      past.idle.seconds < Math.min(age - maxHandoverSeconds, maxEntrySeconds)
         ? { address, other, seconds: past.idle.seconds }
         : [],
     )
@@ -113,7 +118,7 @@ function adviseAnnouncement(
       ]),
     ),
   )
-  // keepalived.conf does not name a floating address.
+  // keepalived.conf does not name a floating address. Assume the interface of the instances, if all have the same one.
   const [only, second] = new Set(model.instances.map(instance => instance.interface?.value))
   const findDevice = (vip: string): string | undefined =>
     devices.get(vip) ?? (second === undefined ? only : undefined)
@@ -124,7 +129,7 @@ function adviseAnnouncement(
     ),
     isLasting: true,
   }
-  // No usual program sends an unsolicited neighbour advertisement.
+  // arping needs IPv4 and a known interface. No common program sends an unsolicited neighbour advertisement for IPv6.
   if (vips.some(vip => familyOf(vip) === 6 || findDevice(vip) === undefined)) {
     const restart = (host: string): Action =>
       fix(`Restart keepalived on ${host}, so that the next MASTER announces the VIPs`, daemon.restart)

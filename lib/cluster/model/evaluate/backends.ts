@@ -10,19 +10,29 @@ import type { ClusterParts } from '../parts.ts'
 import { isEmptyPool, type Problem } from '../problem.ts'
 
 export const backendHandlers: RuleHandlers = {
-  'back-end-down': { isDuplicate: isLossKnown, advise: addWitnesses },
-  'no-back-end': { advise: addWitnesses },
+  'back-end-down': { isDuplicate: isLossKnown, advise: compareWithOtherDirectors },
+  'no-back-end': { advise: compareWithOtherDirectors },
 }
 
-/** True if the problems of empty pools already name these lost servers. One server may be in several pools. */
+/**
+ * True if the problems of empty pools already name all these dead servers. One server may be in several pools.
+ * A problem with a variant stays: its servers still get clients.
+ */
 function isLossKnown({ variant, host, servers }: Problem, all: readonly Problem[]): boolean {
   const isInEmptyPool = (name: string): boolean =>
     all.some(problem => isEmptyPool(problem) && problem.host === host && problem.servers?.has(name))
   return !variant && servers?.values().every(isInEmptyPool) === true
 }
 
-/** Adds to a problem that another director can use the same backends. */
-function addWitnesses(problem: Problem, _: unknown, { directors, trees }: ClusterParts): Problem {
+/**
+ * Adds to the text of a problem that other directors can still use the same backends, and may replace its action with a
+ * connection test. `values.isHeld` means that the director of the problem has the VIP.
+ */
+function compareWithOtherDirectors(
+  problem: Problem,
+  _: unknown,
+  { directors, trees }: ClusterParts,
+): Problem {
   const { host, servers = new Set(), about, values } = problem
   const select = (director: string | undefined): Server[] =>
     trees
@@ -48,7 +58,7 @@ function addWitnesses(problem: Problem, _: unknown, { directors, trees }: Cluste
   const here: Server | undefined = select(host).find(({ alive }) => alive === 'no')
   const there: Server | undefined = select(names[0]).find(({ name }) => name === here?.name)
   const { host: target = '127.0.0.1', port } = parseEndpoint(here?.address ?? '') ?? {}
-  // Each director has its own loopback.
+  // A loopback address is another server on each director, so the addresses cannot be compared.
   if (here === undefined || there === undefined || target === 'localhost' || isLoopbackAddress(target))
     return add(`${withVerb(names, 'does', 'do', 3)} not have this fault`)
   // Either address may be intended, so the difference proves no mistake.
@@ -63,6 +73,7 @@ function addWitnesses(problem: Problem, _: unknown, { directors, trees }: Cluste
   return {
     ...add(evidence),
     values: { ...values, witnesses: names.join(' ') },
+    // With `contrast`, the agent has found why the health check fails, so its own actions are better.
     actions: isSame && here.contrast ? problem.actions : [test],
   }
 }

@@ -1,4 +1,4 @@
-/** What the other hosts of a cluster show about the findings of one database. */
+/** Refines the problems of databases (refused login, read-only, stopped replication) with what the other hosts show. */
 
 import { namesOf } from '@lvs/host/data'
 import { type Action, fix, type Hint, inspect, orElse } from '@lvs/host/findings'
@@ -14,7 +14,7 @@ import { hasKnownReplicas } from './replicas.ts'
 export const databaseHandlers: RuleHandlers = {
   'login-refused': { interpret: interpretRefusal },
   'read-only': { advise: (problem, all) => ({ ...problem, actions: adviseOnLeader(problem, all) }) },
-  // A request through a VIP only meets such a replica by chance, and cannot name it.
+  // `replica-outdated` names the replica. A request through a VIP only meets it by chance, and cannot name it.
   'replication-stopped': {
     isDuplicate: ({ services = [] }, _, parts) =>
       [...services].some(service => hasKnownReplicas(service, parts)),

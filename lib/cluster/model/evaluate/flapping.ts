@@ -22,9 +22,9 @@ interface HostDisturbance extends RoleDisruption {
  * The maximum seconds from a cause on one director to the takeover by another one, including the time between the responses
  * of their agents.
  */
-const takeover = 20
+const maxTakeoverSeconds = 20
 /** Seconds by which the responses of two agents may differ. */
-const slack = 5
+const slackSeconds = 5
 
 /** For a kind of cause, the log error that reports the same fault. */
 const logErrorsOf = new Map([
@@ -39,6 +39,7 @@ export const flappingHandlers: RuleHandlers = { flapping: { isDuplicate: isFlapp
  * Each director reports that its roles come and go, but the cause is in only one of their logs.
  */
 export function judgeFlapping(facts: Facts): Problem[] {
+  // `values.window` is the period in which the check has counted the role changes, such as `10 min`.
   const flapping = facts.findings.filter(
     ({ rule, values }) => rule === 'flapping' && values.window !== undefined,
   )
@@ -52,10 +53,10 @@ export function judgeFlapping(facts: Facts): Problem[] {
   // Other instances may have other causes.
   const joined = flapping.filter(({ host, instances }) => instances?.has(partners.get(host)?.name ?? ''))
   const areAllKnown = facts.directors.every(({ name }) => partners.get(name)?.past !== undefined)
-  const senders = areAllKnown ? [...partners.keys()] : []
-  const rest = causes.slice(1).map(cause => formatPhrase(describe(cause, senders, cause.host)))
+  const allDirectors = areAllKnown ? [...partners.keys()] : []
+  const rest = causes.slice(1).map(cause => formatPhrase(describe(cause, allDirectors, cause.host)))
   // With the placeholder, the sentence needs no `on lvs1,` before it.
-  const why = say`${describe(main, senders, placeholder('host', main.host))}${joinClauses(['', ...rest])}`
+  const why = say`${describe(main, allDirectors, placeholder('host', main.host))}${joinClauses(['', ...rest])}`
   const { changes, window } = busiest.values
   const text = say`${why}, so ${name} changed its role ${`${changes} times within ${window}`}`
   const named = main.name === undefined ? [] : [main.name]
@@ -113,37 +114,40 @@ function findPartners(
   )
 }
 
-/** Returns the disturbances that no log of another director explains, oldest first. */
+/**
+ * Returns the disturbances that no log of another director explains, oldest first. `seconds` and `ended` are ages, so a larger
+ * number is earlier. Missing or lower adverts are `foreign`: their cause lies on another host, or in the network.
+ */
 function listRoots(partners: ReadonlyMap<string, Instance>): HostDisturbance[] {
   const all = [...partners].flatMap(([host, { past }]) =>
     (past?.upsets ?? []).map(upset => ({ ...upset, host })),
   )
-  const isOwn = ({ kind }: RoleDisruption): boolean => !externalCauseKinds.includes(kind)
-  // keepalived logs a stall or a crash when it is over.
+  const isLocalCause = ({ kind }: RoleDisruption): boolean => !externalCauseKinds.includes(kind)
+  // True if a cause precedes the effect on another director. keepalived only logs a stall or a crash when it is over.
   const doesExplain = (cause: HostDisturbance, effect: HostDisturbance): boolean =>
     cause.host !== effect.host &&
-    cause.seconds <= effect.seconds + takeover &&
-    cause.seconds >= (['stall', 'crash'].includes(cause.kind) ? effect.ended : effect.seconds) - slack
-  const own = all.filter(isOwn)
-  const foreign = all.filter(each => !isOwn(each) && !own.some(cause => doesExplain(cause, each)))
-  // A lower priority is only the other side of a change. The cause may be older than the log that was read.
+    cause.seconds <= effect.seconds + maxTakeoverSeconds &&
+    cause.seconds >= (['stall', 'crash'].includes(cause.kind) ? effect.ended : effect.seconds) - slackSeconds
+  const own = all.filter(isLocalCause)
+  const foreign = all.filter(each => !isLocalCause(each) && !own.some(cause => doesExplain(cause, each)))
+  // A `lower advert` is only the echo of a change elsewhere. It counts if no log has a local cause, which may be too old.
   const roots = [...own, ...foreign.filter(({ kind }) => kind !== 'lower advert' || own.length === 0)]
   return roots.toSorted((one, other) => other.seconds - one.seconds)
 }
 
-/** Describes one cause of flapping. `senders` are all directors, if their logs show no other cause. */
+/** Describes one cause of flapping. `allDirectors` is empty unless the logs of all directors are known. */
 function describe(
   { detail, ...cause }: Counted<HostDisturbance>,
-  senders: readonly string[],
+  allDirectors: readonly string[],
   host: Phrase,
 ): Phrase {
-  const others = senders.filter(name => name !== cause.host)
+  const others = allDirectors.filter(name => name !== cause.host)
   const end = describeCause({ ...cause, text: '', times: undefined, detail })
   if (cause.kind !== 'no adverts' || others.length !== 1) return say`${describeCause(cause)} on ${host}${end}`
   return say`${host} ${describeCause({ ...cause, text: `missed the adverts of ${joinWords(others)}` })}${end}`
 }
 
-/** True if the cluster has found the cause of this flapping in the logs of all directors. */
+/** True if judgeFlapping() has replaced this finding of one director. Only the finding of a single check has a `report`. */
 function isFlappingTraced({ rule, report, values, instances }: Problem, all: readonly Problem[]): boolean {
   if (report === undefined || values.window === undefined) return false
   return all.some(

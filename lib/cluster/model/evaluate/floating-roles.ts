@@ -1,4 +1,7 @@
-/** Reinterprets the problems of services on a floating address, for the role that each director really has. */
+/**
+ * Reinterprets the problems of services on a floating address (one that a script moves), for the role that each director really
+ * has. If all directors have the address, or none, an agent cannot tell whether its host is the owner or a standby.
+ */
 
 import { adviseDeclaration, reportService as report } from '@lvs/checks/rules'
 import { fix, orElse, thisHost } from '@lvs/host/findings'
@@ -17,15 +20,20 @@ export function findFloatingRole(finding: Problem, { roles }: Facts): FloatingRo
   return roles.find(({ host, key }) => host === finding.host && finding.about.services?.includes(key))
 }
 
+/**
+ * Returns the finding for the true role of its director, or undefined if that is no problem.
+ * `values.role` is the role that the agent has assumed. `isHeld`: the director really gets the clients.
+ * `isBound`: the address is on an interface. `script`: the notify script that may start the service only on the MASTER.
+ */
 export function interpretForRole(
   finding: Problem,
   { isHeld, isBound, script }: FloatingRole,
 ): Problem | undefined {
   const { rule, text, values } = finding
   const reason: RuleId = values.role === 'standby' ? (values.reason ?? rule) : rule
-  // The cloud sends clients to another address of the director.
+  // Without the address on an interface, the cloud sends the clients to another address of the director.
   if (!isBound && reason === 'service-not-on-vip') return undefined
-  // judgeUnstarted() reports that.
+  // judgeUnstarted() reports a service that has not started on the owner.
   if (isHeld && rule === 'takeover-unproven') return undefined
   if (!isHeld && script !== undefined && reason === 'service-down')
     return {
@@ -36,6 +44,7 @@ export function interpretForRole(
       values: {},
       actions: [adviseDeclaration(script), ...finding.actions.slice(0, 1).map(orElse)],
     }
+  // The owner has taken itself for a standby, so clients are affected. `values.blocks` means that its firewall blocks them.
   if (values.role === 'standby' && isHeld && values.symptom !== undefined) {
     const { state, clients = 'unknown' } = findRule(check, reason) ?? {}
     const isTotal: boolean = values.blocks !== undefined || reason === 'service-down'
@@ -47,6 +56,7 @@ export function interpretForRole(
       values: { ...values, role: 'holder' },
     }
   }
+  // Any other finding stays, unless a standby has taken itself for the owner.
   if (values.role !== 'holder' || isHeld) return finding
   return {
     ...withRule(finding, 'standby-unready', reason),

@@ -13,8 +13,8 @@ export const capacityHandlers: RuleHandlers = {
 }
 
 /**
- * Reports services whose real servers are full.
- * A director cannot see whether real servers just below their uthreshold are still full, so it only sends advice.
+ * Reports services whose real servers have reached their uthreshold.
+ * A director cannot see whether servers just below it still refuse clients, so it only sends advice (`shares`).
  * That becomes a problem if the test request fails through the VIP, although a real server responds directly.
  */
 export function judgeFullServices(facts: Facts): Problem[] {

@@ -1,6 +1,6 @@
 /**
- * With NAT, the responses of real servers must pass the director that has the VIP.
- * Only the whole cluster shows whether they do.
+ * Reports a broken return path with NAT: the responses of real servers must pass the director that has the VIP.
+ * Only the whole cluster shows whether their gateway is on that director.
  */
 
 import { fitToDirectors, showSnat } from '@lvs/checks/rules'
@@ -55,8 +55,8 @@ export function judgeGateways(parts: ClusterParts): Problem[] {
 }
 
 /**
- * True if a gateway problem is only about a response to a director, which needs no gateway.
- * A real server takes a failed health check for a client.
+ * True if a real server reports the route to a client that is in fact a director.
+ * It has taken a failed health check for a client, but a response to a director needs no gateway.
  */
 function isAnswerToDirector({ values }: Problem, { directors }: ClusterParts): boolean {
   return (
@@ -65,19 +65,19 @@ function isAnswerToDirector({ values }: Problem, { directors }: ClusterParts): b
 }
 
 /**
- * Returns the steps to check the return path of a NAT service. Health checks pass without a return path.
- * The agents behind NAT are often out of reach.
+ * Returns the steps to check the return path of a NAT service whose clients get no answer.
+ * Nothing else may show that fault: health checks need no return path, and the agents behind NAT are often out of reach.
  */
 export function adviseOnNat(problem: Problem, cluster: ClusterParts): PlacedAction[] {
   const { rule, shows, values, services, servers: named } = problem
   const [service] = services ?? []
   const servers = service?.servers.filter(({ method, isSorry }) => method === 'NAT' && !isSorry) ?? []
   const [holder] = cluster.findVip(service?.vip).holders
-  // If only the port of the response is wrong, the problem names no server.
-  const isUnheard: boolean =
+  // `wrong-source` names no server if only the port of the response is wrong, which is no matter of routing.
+  const mayLackReturnPath: boolean =
     shows === 'answers' || (rule === 'wrong-source' && named !== undefined) || isUnanswered(problem)
-  // A real server that fails a direct connection has no problem with its return path.
-  if (servers.length === 0 || holder === undefined || !isUnheard || values.direct) return []
+  // `values.direct`: the real server fails a direct connection too, so its return path is not the cause.
+  if (servers.length === 0 || holder === undefined || !mayLackReturnPath || values.direct) return []
   const hosts: string[] = [...(named ?? new Set(servers.map(({ address }) => cluster.index.nameOf(address))))]
   const route = inspect(`With NAT, the answers must pass ${holder}. Check the gateway`, 'ip route')
   const snat = inspect('If it should use SNAT or MASQUERADE, check both settings', showSnat)

@@ -1,3 +1,5 @@
+/** The registry of rule handlers: hooks that drop, reinterpret or reword the problems of one rule. A rule is in one table only. */
+
 import type { RuleId } from '#rules/findings.ts'
 import type { RuleHandler, RuleHandlers } from '../handlers.ts'
 import { backendHandlers } from './backends.ts'
@@ -32,7 +34,7 @@ export const handlerTables: readonly RuleHandlers[] = [
 
 const handlers = new Map<string, RuleHandler>(handlerTables.flatMap(Object.entries))
 
-/** Returns what the cluster knows about a rule. For most rules, that is nothing. */
+/** Returns the hooks of a rule. Most rules have none. */
 export function findHandler(rule: RuleId): RuleHandler {
   return handlers.get(rule) ?? {}
 }

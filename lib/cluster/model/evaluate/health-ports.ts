@@ -1,4 +1,7 @@
-/** Compares the health checks of the directors with the closed ports of real servers whose check does not know them. */
+/**
+ * Reports a real server on which nothing listens at the port of a health check. Its agent may not know the health checks, so it
+ * only lists its closed ports (`observed.closed`). They are compared here with the configuration of the directors.
+ */
 
 import { isTcpChecker } from '@lvs/checks/facts'
 import { reportHealthPorts } from '@lvs/checks/rules'

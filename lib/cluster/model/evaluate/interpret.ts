@@ -27,17 +27,20 @@ export function interpretFinding(finding: Problem, facts: Facts): Problem | unde
 }
 
 /**
- * True if a finding is about VIPs that keepalived has not loaded yet.
- * The checks of a director read its files, but such a VIP is not missing.
+ * True if a finding is only about VIPs that keepalived has not loaded yet. The checks of a director read the edited file and miss
+ * them, whereas the cluster still uses the earlier description of that director.
  */
 function isOfUnloadedVip(
   { host, check, about: { vips = [] } }: Problem,
   { findDirector, index }: ClusterParts,
 ): boolean {
   const { from, loaded } = findDirector(host)?.origin ?? {}
-  const isAhead: boolean = from === 'earlier answer' && loaded === 'no'
+  const hasUnloadedEdit: boolean = from === 'earlier answer' && loaded === 'no'
   return (
-    isAhead && check !== 'check_keepalived_config' && vips.length > 0 && !vips.some(vip => index.isVip(vip))
+    hasUnloadedEdit &&
+    check !== 'check_keepalived_config' &&
+    vips.length > 0 &&
+    !vips.some(vip => index.isVip(vip))
   )
 }
 

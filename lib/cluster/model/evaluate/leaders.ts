@@ -1,4 +1,7 @@
-/** The problems of VIPs that follow the leader of a database. */
+/**
+ * Reports the problems of VIPs that follow the leader of a database.
+ * A leader script is a tracked script that passes only on the director with the leader, and fails on each follower on purpose.
+ */
 
 import { type Action, elsewhere, fix, inspect, type ProblemSubjects, placeholder } from '@lvs/host/findings'
 import { joinWords, type Phrase, say } from '@lvs/plugin/text'

@@ -20,7 +20,10 @@ import { findTrafficThresholds } from '../traffic.ts'
 
 export const sourceHandlers: RuleHandlers = { 'source-lost': { isDuplicate: isImpactStillSeen } }
 
-/** Reports the lost sources, at most one for each host. */
+/**
+ * Reports the lost sources, at most one for each host. A source on which an open alarm was based is reported at once, as a doubt
+ * about its services. Any other one must fail in `minMisses` runs, and not be excused by a downtime or another rule.
+ */
 export function judgeLostSources(facts: Facts): Problem[] {
   const { trafficSettings = [] } = facts.snapshot
   const ignoresTraffic: boolean =
@@ -29,7 +32,8 @@ export function judgeLostSources(facts: Facts): Problem[] {
     ({ source }) => !(ignoresTraffic && isOnlyForTraffic(source)),
   )
   const doubted: FailingSource[] = failing.filter(source => listUnproven(source, facts).length > 0)
-  // One change often takes a source from all hosts. An older alarm must not end because of that.
+  // One change often removes a source from all hosts, and the doubt then stands for all.
+  // But a loss that began earlier (`after` is its first run) keeps its own alarm.
   const repeatsDoubt = ({ source, occurrence }: FailingSource): boolean =>
     doubted.some(
       failingSource =>
@@ -44,7 +48,7 @@ export function judgeLostSources(facts: Facts): Problem[] {
   })
 }
 
-/** Returns the keys of the services about which this rule reports a doubt. */
+/** Returns the keys of the services whose open alarm has lost the source that it was based on. */
 export function listUnseenServices(facts: Facts): Set<string> {
   return new Set(
     listFailingSources(facts)
@@ -53,7 +57,10 @@ export function listUnseenServices(facts: Facts): Set<string> {
   )
 }
 
-/** Returns the services whose alarm was based on this source, unless their clients have left its host since. */
+/**
+ * Returns the services whose alarm was based on this source, unless its host is down, is a real server in maintenance, or is a
+ * director that the VIP has left.
+ */
 function listUnproven({ source, occurrence: { alarms = [] } }: FailingSource, facts: Facts): Service[] {
   const host = facts.findDirector(source.host) ?? findNamed(facts.realServers, source.host)
   const isServer: boolean = facts.findDirector(source.host) === undefined

@@ -1,3 +1,8 @@
+/**
+ * Reports the VIPs that keepalived alone does not move: a floating address, which a notify script must bind on the MASTER, and a
+ * routed VIP, whose route must lead to its owner.
+ */
+
 import { fitToDirectors } from '@lvs/checks/rules'
 import { addressesOf } from '@lvs/host/addresses'
 import { daemon, elsewhere, fix, inspect, thisHost } from '@lvs/host/findings'
@@ -23,7 +28,7 @@ export const routeHandlers: RuleHandlers = {
   },
 }
 
-/** Reports the problems of addresses that need more than keepalived: a script that binds them, or a route that leads to them. */
+/** Returns the misplaced floating addresses, then the floating or routed addresses whose packets do not arrive. */
 export function judgeMovedAddresses(facts: Facts): Problem[] {
   const { layout, views } = facts.snapshot
   if (layout.isOneHost) return []
@@ -37,20 +42,24 @@ export function judgeMovedAddresses(facts: Facts): Problem[] {
   return [...misplaced, ...lost]
 }
 
+/**
+ * Compares where a floating address is with who is MASTER of its instance.
+ * `bound` is from the site file, and says which directors should have the address on an interface: the `master`, `all` or `none`.
+ */
 function judgeFloating(floating: FloatingAddress, facts: Facts): Problem[] {
   const { address, bound } = floating
   const { isCertain } = facts.findVip(address)
   const views: HostView[] = orderViews(facts.snapshot)
-  const occurrences = listFloatingStates(floating, views)
+  const states = listFloatingStates(floating, views)
   const select = (test: (state: FloatingAddressState) => boolean) =>
-    occurrences.filter(test).map(({ host }) => host)
+    states.filter(test).map(({ host }) => host)
   const masters = select(({ instance }) => instance.role === 'MASTER')
   const [having, lacking] = [
     select(state => state.isBound === true),
     select(state => state.isBound === false),
   ]
   const [master] = masters
-  const instance = occurrences[0]?.instance
+  const instance = states[0]?.instance
   if (instance === undefined) return []
   const named = `the floating address ${address}`
   const about = { vips: [address], instances: [instance.name] }
@@ -66,7 +75,7 @@ function judgeFloating(floating: FloatingAddress, facts: Facts): Problem[] {
   const isMaster = say`${thisHost} is MASTER of ${instance.name}`
 
   if (master !== undefined && masters.length > 1) {
-    // The VIPs of the instance show the same.
+    // If the instance has VIPs of its own, the rule `split-brain` reports the two MASTERs.
     if (instance.held.length + instance.notHeld.length > 0) return []
     const text = say`${isMaster}, but so ${masters.length > 2 ? 'are' : 'is'} ${joinWords(masters.slice(1))}`
     return misplaced(master, text, { variant: 'two-masters', clients: 'some fail', actions: [checkAdverts] })
@@ -105,10 +114,7 @@ function judgeFloating(floating: FloatingAddress, facts: Facts): Problem[] {
     ].map(elsewhere)
     return misplaced(wrong[0] ?? holder, text, { variant: 'doubled', clients: 'unknown', actions })
   }
-  if (
-    wrong.length === 0 ||
-    occurrences.some(occurrence => occurrence.host === holder && occurrence.instance.role === 'unknown')
-  )
+  if (wrong.length === 0 || states.some(state => state.host === holder && state.instance.role === 'unknown'))
     return []
   if (master === undefined) {
     const actions = fitToDirectors(
@@ -137,13 +143,13 @@ function judgeRoute({ address: vip, holders, floating }: Vip, facts: Facts): Pro
   if (holder === undefined || second !== undefined) return []
   const services = reports.filter(({ host, check }) => host === vip && check === 'check_vip_service')
   const isRefused = (each: Report) => findOutage(each)?.values?.reason === 'refused'
-  // The former MASTER still has such an address, so it answers.
+  // Such an address does not leave the former MASTER. With a stale route, that director refuses instead of being silent.
   const isEverywhere = floating !== undefined && floating.bound !== 'master'
   const sockets = views.flatMap(({ host, services = [] }) => (host === holder ? services : []))
   const isListening =
     sockets.length > 0 && sockets.every(({ socket }) => socket === 'open' || socket === 'VIP only')
   const isElsewhere = isEverywhere && isListening && services.every(isRefused)
-  // A firewall that only drops ping is common.
+  // A failed ping alone is not enough, because a firewall that only drops ping is common.
   if (services.length === 0 || !(isVipSilent(vip, { reports }) || isElsewhere)) return []
   const role = isEverywhere ? 'is the MASTER for' : 'has'
   const text = say`${thisHost} ${role} ${vip}, but does not seem to get its packets: the network may not route them to ${holder}`

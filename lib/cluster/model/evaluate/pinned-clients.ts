@@ -6,7 +6,10 @@ import type { Facts } from '../facts.ts'
 import type { Service } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 
-/** Returns the finding of a failed test request, for only some clients if others seem to reach a server that works. */
+/**
+ * Lowers a failed test request from `all fail` to `some fail` if IPVS always sends the monitoring host to the same real server,
+ * and others seem to work. Any other finding stays unchanged.
+ */
 export function limitToOwnServer(finding: Problem, facts: Facts): Problem {
   const [service] = finding.services ?? []
   const isTotal: boolean = finding.check === 'check_vip_service' && finding.clients === 'all fail'

@@ -26,7 +26,7 @@ function listKnown({ services }: ClusterParts): Replica[] {
   return services.flatMap(({ replicas }) => replicas.filter(({ state }) => state !== 'unknown'))
 }
 
-/** True if the replicas of this service were queried by their names. */
+/** True if this run knows the replication state of a replica of this service, or of a server in its pools. */
 export function hasKnownReplicas({ replicas, pools }: Service, parts: ClusterParts): boolean {
   const names = new Set(namesOf(listKnown(parts)))
   return (

@@ -56,6 +56,7 @@ export const rules: readonly ClusterRule[] = [
   judgeWebsites,
 ]
 
+/** Returns the problems of all rules. `snapshot.problem` means that nothing was checked, which is then the only problem. */
 export function evaluate(facts: Facts, chosen: readonly ClusterRule[] = rules): Problem[] {
   if (facts.snapshot.problem !== undefined) return [reportUnreadable(facts.snapshot.problem, facts)]
   const problems: Problem[] = chosen.flatMap(rule => rule(facts))
@@ -97,6 +98,7 @@ function sortProblems(
   const hosts: string[] = namesOf([...directors, ...realServers])
   const parts: (string | Service | undefined)[] = [...hosts, ...addressesOf(vips), ...services]
   const ranks = new Map(parts.map((part, at) => [part, at]))
+  // The findings of single checks come first, then the problems of the cluster's rules, then those of client traffic.
   const rank = ({ host, report, traffic }: Problem): number[] => [
     report ? 0 : traffic ? 2 : 1,
     ranks.get(host) ?? -1,

@@ -1,4 +1,7 @@
-/** Real servers behind NAT need the director as their gateway, or SNAT. The settings of the director show which is meant. */
+/**
+ * Reports SNAT rules without effect. Real servers behind NAT need the director as their gateway, unless it uses SNAT, so this
+ * file also decides whether their `gateway` problems count.
+ */
 
 import { isListedInExplains, setSysctls } from '@lvs/checks/rules'
 import { findNamed, groupAlike, keysOf, type Setting } from '@lvs/host/data'
@@ -52,7 +55,10 @@ export function judgeSnat(facts: Facts): Problem[] {
   })
 }
 
-/** True if an SNAT rule names IPVS, this service or its servers. Any other one may only let the servers reach the internet. */
+/**
+ * True if a firewall rule does SNAT for IPVS, this service or its servers.
+ * Any other SNAT rule may only let the servers reach the internet. A rule with a negation (`!`) never counts.
+ */
 function translates(rule: Setting, { vip, servers }: Service): boolean {
   if (!/\b(?:masquerade|snat)\b/i.test(rule.value) || rule.value.includes('!')) return false
   const [, network] = /(?:^|\s)(?:--vaddr|-d|daddr) ([\da-f.:/]+)/.exec(rule.value) ?? []
@@ -61,7 +67,7 @@ function translates(rule: Setting, { vip, servers }: Service): boolean {
   return addresses.some(address => contains(readAddressRange(network), readAddressRange(address)))
 }
 
-/** True if the directors are meant to use SNAT, so that the routes of the real servers are right. */
+/** True if faults of NAT on the directors explain this `gateway` problem for all its VIPs: they are meant to use SNAT. */
 export function isMeantForSnat(problem: Problem, all: readonly Problem[]): boolean {
   const covered = all.flatMap(each =>
     each.breaks?.includes('NAT') && isListedInExplains(each, problem) ? [...(each.vips ?? [])] : [],
@@ -69,7 +75,10 @@ export function isMeantForSnat(problem: Problem, all: readonly Problem[]): boole
   return covered.length > 0 && (problem.vips?.isSubsetOf(new Set(covered)) ?? true)
 }
 
-/** Marks a route that may be right with SNAT, unless the firewall of each active director is known. */
+/**
+ * Marks a `gateway` problem as one of two possible causes (`hasRival`) if its route would be right with SNAT, and the firewall of
+ * an active director is unknown.
+ */
 export function doubtGateway(finding: Problem, { directors, snapshot }: Facts): Problem {
   const showsFirewall = (name: string): boolean =>
     snapshot.views.some(

@@ -1,4 +1,7 @@
-/** A real server that has answered for a VIP stays in the neighbour caches of routers and clients after its fix. */
+/**
+ * Adds the steps that correct the ARP and neighbour caches of routers and clients after a real server has answered for a VIP.
+ * The rules of such a fault break the component `sole owner`.
+ */
 
 import { familyOf } from '@lvs/host/addresses'
 import { fix, repeatFor } from '@lvs/host/findings'
@@ -8,7 +11,7 @@ import type { Fault } from '../fault.ts'
 import type { ClusterParts } from '../parts.ts'
 import type { PlacedAction } from '../problem.ts'
 
-/** Returns an arping action for each VIP owner. */
+/** Returns an arping action for each director whose IPv4 VIP the real server of this fault has taken. */
 export function adviseOnStaleArp({ cause, consequences }: Fault, { findVip }: ClusterParts): PlacedAction[] {
   if (cause.place !== 'real server' || !cause.breaks?.includes('sole owner')) return []
   const taken = consequences
@@ -28,7 +31,7 @@ export function adviseOnStaleArp({ cause, consequences }: Fault, { findVip }: Cl
   })
 }
 
-/** Returns the same step for IPv6. No usual program sends an unsolicited neighbour advertisement. */
+/** Returns the step for IPv6: a flush on the peers, because no common program sends an unsolicited neighbour advertisement. */
 export function adviseOnStaleNdp({ cause: { place, breaks, about } }: Fault): PlacedAction[] {
   const vips: string[] = about.vips?.filter(vip => familyOf(vip) === 6) ?? []
   if (place !== 'real server' || !breaks?.includes('sole owner') || vips.length === 0) return []

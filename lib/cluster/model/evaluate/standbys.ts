@@ -17,6 +17,7 @@ import type { ClusterSettings } from '../settings/settings.ts'
 
 export const standbyHandlers: RuleHandlers = { 'standby-failed': { isDuplicate: isExplainedByAgent } }
 
+/** `service.direct` has the response of each director at its own address. `doesHurt` means that clients would fail with it. */
 export function judgeStandbys({ services, findings, findVip, findDirector }: Facts): Problem[] {
   const answers = services.flatMap(service => service.direct.map(each => ({ ...each, service })))
   return answers.flatMap(({ host, key, problem, service }): Problem | Problem[] => {
@@ -61,11 +62,13 @@ export function judgeStandbys({ services, findings, findVip, findDirector }: Fac
 /** True if a standby has a fault of its own, which the VIP owner does not have too. All directors may share a broken backend. */
 function isOwnFault(host: string, service: Service, findings: readonly Problem[], { holders }: Vip): boolean {
   if (holders.includes(host) || service.answersOn(host).or(true)) return false
-  const [own, usual] = [[host], holders].map(hosts => service.direct.find(each => hosts.includes(each.host)))
+  const [own, ofVipOwner] = [[host], holders].map(hosts =>
+    service.direct.find(each => hosts.includes(each.host)),
+  )
   const ofVip = findings.filter(({ place, services }) => place === 'service' && services?.has(service))
-  const reasons = [usual?.problem?.rule, ...ofVip.map(({ rule, values }) => values.reason ?? rule)]
+  const reasons = [ofVipOwner?.problem?.rule, ...ofVip.map(({ rule, values }) => values.reason ?? rule)]
   // Without a response of the VIP owner, only a working VIP shows that the backends work.
-  return !reasons.includes(own?.problem?.rule) && (usual !== undefined || ofVip.length === 0)
+  return !reasons.includes(own?.problem?.rule) && (ofVipOwner !== undefined || ofVip.length === 0)
 }
 
 /** True if the agent of a standby explains why a request to it fails. */
@@ -81,8 +84,8 @@ function isExplainedByAgent(problem: Problem, all: readonly Problem[]): boolean 
 }
 
 /**
- * Advises ip_nonlocal_bind if the service of a standby is down, and the VIP owner shows that it listens on the VIP itself.
- * The standby cannot find the files of every program that has failed to start.
+ * Advises ip_nonlocal_bind if nothing listens on a standby, and the VIP owner shows that the program binds the VIP itself (`VIP
+ * only`). The agent of the standby cannot find that out for every program that has failed to start.
  */
 export function adviseOnAbsentVip(
   problem: Problem,
@@ -90,6 +93,7 @@ export function adviseOnAbsentVip(
 ): Hint | undefined {
   const { host, values, actions, services = [] } = problem
   if (values.role !== 'standby' || !hasTrait(values.reason, 'no socket')) return undefined
+  // The agent has found the program or a fix itself.
   if (values.unit !== undefined || 'listensOn' in values || actions[0]?.command !== undefined)
     return undefined
   const sysctls = settings.read(settings.of(host).sections.find(({ kind }) => kind === 'sysctl')) ?? []

@@ -1,4 +1,7 @@
-/** Names the tracked script that may have stopped keepalived. Until keepalived has ended, such a script is only advice. */
+/**
+ * Explains a keepalived that a script has stopped on purpose: a tracked script with a stop command, or a notify_down.
+ * While keepalived runs, the agent sends such a tracked script only as advice (`stoppers`).
+ */
 
 import { inspect } from '@lvs/host/findings'
 import { hasTrait } from '#rules/rule-index.ts'
@@ -19,12 +22,13 @@ function addStoppingScript(finding: Problem, { snapshot }: Facts): Problem {
   )
   return {
     ...finding,
+    // The path of a shell says nothing. An empty `stopper` means a script without a name.
     values: { ...values, stopper: /\/(?:ba|da)?sh$/.test(script) ? '' : script },
     actions: actions.toSpliced(1, 0, check),
   }
 }
 
-/** Returns the start of each keepalived that a dead service has stopped. It does not return with the service. */
+/** Returns the step that starts keepalived again where a dead service has stopped it. Starting the service is not enough. */
 export function adviseOnStepDown({ cause, consequences }: Fault): PlacedAction[] {
   if (!hasTrait(cause.rule, 'no socket')) return []
   return consequences.flatMap(({ rule, shows, host, actions: [start] }) =>

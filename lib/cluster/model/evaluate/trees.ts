@@ -1,4 +1,7 @@
-/** Judges each pool and each tunnel once, with what only the whole cluster knows. */
+/**
+ * Judges the pools of each balancer and the tunnels of each real server. It runs the judges of the single checks again, with what
+ * only the whole cluster knows: who has the VIP, the downtimes, and the pools of the other directors.
+ */
 
 import {
   hasServer,
@@ -48,8 +51,8 @@ export function judgeTunnels(facts: Facts): Problem[] {
 const maxProblems: number = 50
 
 /**
- * Converts findings to problems of the given check.
- * The cluster judges in place of this check, so the options of its call apply. They may turn advice into a problem.
+ * Converts findings to problems of the given check. The cluster judges in place of this check, so the --state options of its call
+ * on that host apply. They may turn advice into a problem.
  */
 export function reportAs(check: string, host: string, findings: readonly Finding[], facts: Facts): Problem[] {
   if (findings.length === 0) return []
@@ -68,19 +71,20 @@ export function reportAs(check: string, host: string, findings: readonly Finding
 function judgeTree(tree: DirectorTree, snapshot: Snapshot, parts: ClusterParts): Finding[] {
   const { director, balancer } = tree
   if (balancer.proxy !== undefined) {
-    const { empty, others } = judgePools(tree, balancer, findCircumstances(tree, snapshot, parts))
+    const { empty, others } = judgePools(tree, balancer, makePoolContext(tree, snapshot, parts))
     return [...empty, ...others]
   }
-  // check_ipvs_drift reports the real servers that are down, with the result of their health checks.
+  // For IPVS, only several database leaders in one pool are judged here. check_ipvs_drift reports dead real servers.
   return judgeLeaders(tree.pools, balancer, { held: new Set(listActiveServices(director, parts)) })
 }
 
-function findCircumstances(
+function makePoolContext(
   tree: DirectorTree,
   { usedPools = [], unusedPools, planned }: Snapshot,
   parts: ClusterParts,
 ): PoolContext {
   const { trees, findVip, index } = parts
+  // The pools that have no server on the director with their VIP.
   const lost = new Set(
     trees.flatMap(({ director, pools }) => {
       const held = new Set(listHeldSockets(director, parts))
@@ -106,6 +110,7 @@ function findCircumstances(
   }
 }
 
+/** Returns whether a downtime covers a pool: `website` if it names the pool or all its websites, `servers` if all its servers. */
 function findDowntime(
   pool: Pool,
   { websites, pools }: DirectorTree,

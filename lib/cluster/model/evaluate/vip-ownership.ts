@@ -50,8 +50,8 @@ function isDoubled({ instances, holders }: Vip): boolean {
 }
 
 /**
- * Turns a reported split brain into an address conflict if only one director has the VIP. check_vip_conflict cannot tell the
- * other director from a foreign host.
+ * Turns a reported split brain into an address conflict, or into a real server that answers, if only one director has the VIP.
+ * check_vip_conflict cannot tell the other director from a foreign host. `reportedRule` keeps the original rule.
  */
 function interpretSecondVipOwner(finding: Problem, { findVip }: ClusterParts): Problem {
   const { rule: reportedRule, servers, values, actions } = finding
@@ -59,7 +59,7 @@ function interpretSecondVipOwner(finding: Problem, { findVip }: ClusterParts): P
   if (vips.some(isDoubled) || !vips[0]?.isCertain || vips[0].holders.length === 0) return finding
   const rule: RuleId =
     servers !== undefined || values.isRealServer ? 'realserver-answers' : 'address-conflict'
-  // Unless the kernel has disabled the VIP, the second action is for two directors.
+  // The second action is for two directors, so it is dropped, unless duplicate address detection has disabled the VIP.
   return {
     ...withRule(finding, rule, finding.variant),
     reportedRule,
@@ -85,6 +85,7 @@ function isOnSilentLink({ host, values }: Problem, all: readonly Problem[]): boo
   )
 }
 
+/** True if a director runs keepalived in another way than as keepalived.service, such as in a container. */
 function hasManager({ directors }: ClusterParts): boolean {
   return directors.some(({ manager }) => manager !== undefined)
 }
@@ -102,9 +103,9 @@ function adviseStatus(parts: ClusterParts): Hint {
  * If the MASTER sees no other host, it is the unknown one itself.
  */
 function isAboutVipOwner({ host, vips = new Set() }: Problem, { findings, findVip }: Facts): boolean {
-  const isContent = (name: string) =>
+  const seesNoConflict = (name: string) =>
     name !== host && !findings.some(other => other.host === name && other.check === check)
-  return vips.size > 0 && [...vips].every(vip => findVip(vip).holders.some(isContent))
+  return vips.size > 0 && [...vips].every(vip => findVip(vip).holders.some(seesNoConflict))
 }
 
 function reportDoubled(vips: readonly Vip[]): Problem[] {
@@ -151,8 +152,8 @@ function report(
 }
 
 /**
- * True if another problem shows the second owner of a VIP better. The agents show two directors best.
- * The VIP owner shows a foreign host best: to the others, that is one of two unknown hosts.
+ * True if another problem shows the second owner of a VIP better. For two directors, that is the one of judgeOwnership().
+ * For a foreign host (then `reportedRule` is set), it is that of the VIP owner: the other directors see two unknown hosts.
  */
 function isSecondVipOwnerKnown(
   problem: Problem,
@@ -186,7 +187,7 @@ function adviseOnTakenVip(
 }
 
 /**
- * Removes the links to other problems from a permanent neighbour entry on a director or real server.
+ * Keeps a permanent neighbour entry on a director or real server from being the cause of other problems.
  * Unlike a stale entry for a VIP, one that was set by hand says nothing about the clients.
  */
 function interpretNeighbour(finding: Problem, parts: ClusterParts): Problem {

@@ -27,6 +27,7 @@ import type { ClusterParts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 import { adviseConfirmation } from './traffic/actions.ts'
 
+/** Test requests ("visits") with the same fault. One with `standby` went to the own address of that director, not to the VIP. */
 type Group = NonEmpty<WebsiteRequest>
 type SeenCertificate = NonNullable<WebsiteAnswer['certificate']>
 
@@ -36,6 +37,7 @@ const maxProblems: number = 50
 export function judgeWebsites(facts: Facts): Problem[] {
   const { snapshot } = facts
   if (snapshot.websites === undefined) return []
+  // A paused request is not sent, because its pool or its service is down and has an alarm of its own.
   const visits: WebsiteRequest[] = snapshot.websites.visits.filter(({ isPaused }) => !isPaused)
   const isPlanned = indexDowntimes(snapshot, facts)
   const findAtVip = indexCertificates(visits)
@@ -51,8 +53,8 @@ export function judgeWebsites(facts: Facts): Problem[] {
     !isReported(visit, facts)
   const isUnready = (visit: WebsiteRequest): boolean =>
     lacksCertificate(visit, findAtVip(visit)) || (expires(visit) && endOf(visit) !== findAtVip(visit)?.end)
-  const report = (groups: readonly Group[], write: (own: Group) => Problem): Problem[] =>
-    groups.map(own => (isPlanned(own[0]) ? markAsPlanned(write(own)) : write(own)))
+  const report = (groups: readonly Group[], write: (same: Group) => Problem): Problem[] =>
+    groups.map(same => (isPlanned(same[0]) ? markAsPlanned(write(same)) : write(same)))
   const failing: WebsiteRequest[] = atVip.filter(each => ratePage(each) === 'bad')
   const rejected: WebsiteRequest[] = atVip.filter(
     each => findCertificateLoss(each) && !isReported(each, facts),
@@ -60,13 +62,13 @@ export function judgeWebsites(facts: Facts): Problem[] {
   return [
     ...report(
       group(failing, each => `${describeFailure(each)} ${each.answer?.hasWorked}`),
-      own => reportFailure(own, facts),
+      same => reportFailure(same, facts),
     ),
-    ...report(group(rejected, findCertificateLoss), own => reportLoss(own, facts)),
-    ...report(group(atVip.filter(expires), endOf), own => reportExpiry(own, facts)),
+    ...report(group(rejected, findCertificateLoss), same => reportLostCertificate(same, facts)),
+    ...report(group(atVip.filter(expires), endOf), same => reportExpiry(same, facts)),
     ...report(
       group(onStandby.filter(isUnready), each => each.answer?.certificate?.isForeign ?? endOf(each)),
-      own => reportStandby(own, facts),
+      same => reportStandby(same, facts),
     ),
   ]
 }
@@ -120,6 +122,7 @@ function indexDowntimes(
   return ({ name, pool }) => names.has(name) || poolNames.has(pool)
 }
 
+/** Marks the problem of a website in a downtime. `isHeld` records that its clients fail, which an OK result then mentions. */
 function markAsPlanned(problem: Problem): Problem {
   const values = {
     ...problem.values,
@@ -129,7 +132,10 @@ function markAsPlanned(problem: Problem): Problem {
   return { ...problem, clients: 'nothing yet', values }
 }
 
-/** Returns the name of a tested page: `shop.example.com`, or `shop.example.com/api` if the rest of the website may work. */
+/**
+ * Returns the name of a tested page: `shop.example.com`, or `shop.example.com/api` if the rest of the website may work.
+ * A URL that the site file has `listed` stands for its whole website.
+ */
 export function nameVisit({ name, path = '/', kind }: WebsiteRequest): string {
   return kind === 'listed' ? name : name + path.replace(/\/$/, '')
 }
@@ -138,10 +144,10 @@ export function nameVisit({ name, path = '/', kind }: WebsiteRequest): string {
  * Returns the fields that all problems of websites have.
  * Such a problem lies on the path of no other request, so it explains nothing.
  */
-function locate(own: Group, websites: readonly string[], { index }: ClusterParts) {
-  const [keys, vips] = [uniq(own.map(each => each.service)), uniq(own.map(each => each.vip))]
+function locate(same: Group, websites: readonly string[], { index }: ClusterParts) {
+  const [keys, vips] = [uniq(same.map(each => each.service)), uniq(same.map(each => each.vip))]
   return {
-    host: own[0].vip,
+    host: same[0].vip,
     check: 'check_lvs_cluster',
     place: 'service',
     about: { vips, services: keys, websites: uniq(websites) },
@@ -155,11 +161,11 @@ export function describeFailure({ answer }: WebsiteRequest): string {
   return answer?.failure ?? `status ${answer?.status}`
 }
 
-function reportFailure(own: Group, parts: ClusterParts): Problem {
-  const [first] = own
+function reportFailure(same: Group, parts: ClusterParts): Problem {
+  const [first] = same
   const { service, vip, port, kind, name, answer: { status, failure } = {} } = first
-  const pages: string[] = uniq(own.map(each => each.name + (each.path ?? '').replace(/^\/$/, '')))
-  const pools: string[] = uniq(own.flatMap(({ pool }) => pool ?? []))
+  const pages: string[] = uniq(same.map(each => each.name + (each.path ?? '').replace(/^\/$/, '')))
+  const pools: string[] = uniq(same.flatMap(({ pool }) => pool ?? []))
   const [holder] = parts.findVip(vip).holders
   const program = findProgram(parts.findDirector(holder), service)
   const log: string | undefined = program && formatLogCommand(program)
@@ -181,7 +187,7 @@ function reportFailure(own: Group, parts: ClusterParts): Problem {
   )
   const isRejected: boolean = failure === undefined && Number(status) < 500
   return {
-    ...locate(own, own.map(nameVisit), parts),
+    ...locate(same, same.map(nameVisit), parts),
     rule: 'website-failed',
     variant: describeFailure(first),
     state: isRejected ? 'WARNING' : 'CRITICAL',
@@ -192,17 +198,18 @@ function reportFailure(own: Group, parts: ClusterParts): Problem {
   }
 }
 
-function reportLoss(own: Group, facts: Facts): Problem {
-  const [first] = own
+/** Reports websites that had a valid certificate, and have one for other names (`isForeign`) or an untrusted one instead. */
+function reportLostCertificate(same: Group, facts: Facts): Problem {
+  const [first] = same
   const { subject, problem } = first.answer?.certificate ?? {}
   const isForeign: boolean = findCertificateLoss(first) === 'name'
-  const names: string[] = listNames(own)
+  const names: string[] = listNames(same)
   const has: string = withVerb(names, 'has', 'have', 2)
   const install: string = isForeign
     ? 'a certificate with this name'
     : 'a trusted certificate with its whole chain'
   return {
-    ...locate(own, names, facts),
+    ...locate(same, names, facts),
     rule: 'website-failed',
     variant: findCertificateLoss(first),
     // Browsers fetch a missing intermediate certificate, and a CDN may trust other issuers.
@@ -220,51 +227,51 @@ function reportLoss(own: Group, facts: Facts): Problem {
 }
 
 /** Returns a sentence such as `the certificate of shop.example.com expired 3 days ago`. */
-function describeExpiry(own: Group): string {
-  const [{ answer }] = own
-  const days: number = (endOf(own[0]) - (answer?.time ?? 0)) / dayMs
+function describeExpiry(same: Group): string {
+  const [{ answer }] = same
+  const days: number = (endOf(same[0]) - (answer?.time ?? 0)) / dayMs
   const issuer: string = answer?.certificate?.issuer ? `${answer.certificate.issuer} ` : ''
   const end: string = describeDaysLeft(days)
-  return `the ${issuer}certificate of ${joinWords(listNames(own), 2)} ${end}`
+  return `the ${issuer}certificate of ${joinWords(listNames(same), 2)} ${end}`
 }
 
-function listNames(own: Group): string[] {
-  return uniq(namesOf(own))
+function listNames(same: Group): string[] {
+  return uniq(namesOf(same))
 }
 
-function reportExpiry(own: Group, parts: ClusterParts): Problem {
-  const [{ answer }] = own
+function reportExpiry(same: Group, parts: ClusterParts): Problem {
+  const [{ answer }] = same
   const certificate = answer?.certificate as SeenCertificate
   const days: number = (certificate.end - (answer?.time ?? 0)) / dayMs
   const renew: string = certificate.issuer
     ? 'Get a new chain from the issuer, install it'
     : 'Renew the certificate'
   return {
-    ...locate(own, listNames(own), parts),
+    ...locate(same, listNames(same), parts),
     rule: 'certificate-expires',
     variant: `${certificate.end}`,
     state: days < findLimits(certificate).critical ? 'CRITICAL' : 'WARNING',
-    text: describeExpiry(own),
+    text: describeExpiry(same),
     clients: days < 0 ? 'all fail' : 'nothing yet',
     values: { reason: 'certificate-expires' },
     actions: [fix(`${renew}, and reload the service`)],
   }
 }
 
-function reportStandby(own: Group, parts: ClusterParts): Problem {
-  const [{ standby: host = '', answer }] = own
+function reportStandby(same: Group, parts: ClusterParts): Problem {
+  const [{ standby: host = '', answer }] = same
   const isMissing: boolean = answer?.certificate?.isForeign === true
-  const isHarmful: boolean = isMissing || hasExpired(own[0])
+  const isHarmful: boolean = isMissing || hasExpired(same[0])
   const symptom: string = isMissing
-    ? `it has no certificate for ${joinWords(listNames(own), 2)}`
-    : describeExpiry(own)
+    ? `it has no certificate for ${joinWords(listNames(same), 2)}`
+    : describeExpiry(same)
   const reason = isMissing ? 'certificate-untrusted' : 'certificate-expires'
   return {
-    ...locate(own, listNames(own), parts),
+    ...locate(same, listNames(same), parts),
     host,
     place: 'director',
     rule: 'standby-failed',
-    variant: `${reason} ${endOf(own[0])}`,
+    variant: `${reason} ${endOf(same[0])}`,
     state: 'WARNING',
     text: isHarmful
       ? say`the standby ${thisHost} is not ready: ${symptom}`

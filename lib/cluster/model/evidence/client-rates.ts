@@ -1,6 +1,7 @@
 /**
- * Follows the rate of the real clients of each service from run to run, and notices when they vanish.
+ * Follows the rate of the real clients of each service from run to run, and notices when they vanish (a silence).
  * A fault in front of the balancer leaves no error anywhere, and test requests may take another path than the clients.
+ * Rates are per second. The steady rate is the lowest recent one. Remote clients are those from other networks.
  */
 
 import { maxRunIntervalSeconds, remoteClients, type TimeBucket, type Traffic } from '@lvs/balancers/traffic'
@@ -43,6 +44,7 @@ export interface ClientRates {
 interface ServiceRun extends VipOwner {
   readonly service: Service
   readonly now: number
+  /** What a log or a counter shows in this run. Its `own` is the number of test requests that one minute may contain. */
   readonly reading: ClientReading | undefined
   /** The saved rate, however old it is. */
   readonly saved: ClientRate | undefined
@@ -56,12 +58,12 @@ interface ServiceRun extends VipOwner {
 const periodMs: number = 300_000
 /** A shorter reading says too little to change the steady rate. */
 const minReadingSeconds: number = 30
-/** How long a silence without a suspect is mentioned while other steady clients are served. */
+/** How long a silence without a suspect stays open while the service still has a steady rate of other clients. */
 const maxPartialMs: number = 3_600_000
 /** A longer time without a reading is a pause. With the default intervals, an UNKNOWN needs longer to notify. */
 const minPauseMs: number = 90_000
 
-/** True if an event or an outage explains a silence, so that only real clients end it. */
+/** True if a silence began with a failover or a change (its `suspect`), or follows an outage. Only real clients end it then. */
 export function isExplained({ suspect, outageEnd }: SavedSilence): boolean {
   return (suspect ?? outageEnd) !== undefined
 }
@@ -86,11 +88,12 @@ export function isSteady(perSecond: number = 0): boolean {
   return 60 * perSecond >= minMissing
 }
 
-/** True if a service had clients that would soon show a repair. */
+/** True if a service had clients that would soon show a repair. `regular` is when a run has last seen several remote clients. */
 export function hasRegularClients({ steady, regular = 0, time }: ClientRate): boolean {
   return isSteady(steady) || time - regular < periodMs
 }
 
+/** Returns the new rate and the silence of each service, except those whose traffic thresholds the site file turns off. */
 export function followClientRates(snapshot: Snapshot, parts: ClusterParts): ClientRates {
   const { ended: now, trafficSettings, planned = [], occurrences } = snapshot
   const rates: Map<string, ClientRate> = loadClientRates(snapshot)
@@ -186,7 +189,10 @@ function findSilence(
   return { ...rates, unit, service, since, suspect, isNew: true }
 }
 
-/** Returns a silence if the regular clients from before a pause are missing. Their rate may have changed for many reasons. */
+/**
+ * Returns a silence if no run has measured for a while, and the regular clients from before that pause are missing.
+ * It does not compare rates, which may have changed for many reasons.
+ */
 function findAbsence(run: ServiceRun): ClientSilence | undefined {
   const { service, now, reading, saved } = run
   if (!reading || !saved || !hasRegularClients(saved) || Math.abs(now - saved.time) < minPauseMs)
@@ -198,7 +204,10 @@ function findAbsence(run: ServiceRun): ClientSilence | undefined {
   return hasReturned(absence, run) ? undefined : { ...absence, isAfterPause: true }
 }
 
-/** Returns a saved silence, unless real clients or --confirm-repair have ended it. A later event is no suspect. */
+/**
+ * Returns a saved silence, unless real clients or --confirm-repair (which sets `after`) have ended it.
+ * One without a suspect or an outage also ends by itself. A later event does not become its suspect.
+ */
 function continueSilence({ silence, first, after }: Occurrence, run: ServiceRun): ClientSilence | undefined {
   const { service, now, reading } = run
   if (silence === undefined || after !== undefined) return undefined
@@ -240,7 +249,7 @@ function hasReturned(silence: ClientSilence, { reading, now, measureRemote }: Se
   const newest: number = sumBy(series, ({ buckets: [first] }) =>
     first ? countAnswered(first) / Math.max(1, first.seconds) : 0,
   )
-  // During an alarm, the retries and the admin open more connections than the two runs of `own`.
+  // The responses that prove nothing. `own` allows for two runs, but retries and the admin open more connections in an alarm.
   const noise: number = Math.max(unit === 'connection' ? 3 * own : own, 3 * remaining * seconds)
   return sumBy(after, countAnswered) > noise || (newest >= usual / 2 && measureRate(series, own) > 0)
 }
@@ -255,7 +264,10 @@ function continueRegular(
   return reading && measureRemote(remoteClients.ofRepair) === Infinity ? undefined : saved?.regular
 }
 
-/** Returns the rate for the next run. */
+/**
+ * Returns the rate to save for the next run. `reach` is the seconds that the reading covers, and `takeover` is when the VIP came
+ * to its owner. A reading that is too short, or that begins before the takeover, leaves the saved rate unchanged.
+ */
 function continueRate(run: ServiceRun, silence: ClientSilence | undefined): ClientRate | undefined {
   const { service, now, reading, saved, last, host, takeover } = run
   if (reading === undefined) return saved && { ...saved, host, takeover }

@@ -18,11 +18,14 @@ export interface ClientReading extends Pick<ClientRate, 'unit' | 'shared' | 'tot
   readonly series: readonly TimeSeries[]
   /** How many test requests one minute of it may contain. */
   readonly own: number
-  /** Set if `series` also counts the connections that get no answer. This shows which have got one. */
+  /** Set if `series` also counts the connections that get no response. It shows which of them have got one. */
   readonly answered?: readonly TimeSeries[] | undefined
 }
 
-/** Returns what shows the clients of a service, or undefined if no source does. `trees` only have the parts with clients. */
+/**
+ * Returns what shows the clients of a service, or undefined if no source does. `trees` only have the parts with clients.
+ * `last` is what the previous run has saved.
+ */
 export function readClients(
   service: Service,
   trees: readonly DirectorTree[],
@@ -39,6 +42,7 @@ export function readClients(
   )
   if (branch.balancer.proxy) return tree && readProxy(service, tree, view, last, snapshot)
   const servers: Server[] = branch.pools.flatMap(pool => pool.servers)
+  // `ownConnections` allows for two runs a minute. More runs send more test connections.
   const own: number = ownConnections * servers.length * Math.max(1, listRecentRuns(snapshot).length / 2)
   const counted: ClientReading | undefined = readCounters(service.branches, view, own, last, snapshot.ended)
   const listed = service.key.startsWith('TCP') ? readConnectionList(servers, view, own) : undefined
@@ -67,11 +71,13 @@ function readConnectionList(
   view: HostView,
   own: number,
 ): TimeSeries[] | undefined {
+  // The agent has not sent the list, or has shortened it.
   if (!view.hasAllTraffic) return undefined
   const all = servers.flatMap(({ traffic = [] }) => traffic.filter(({ source }) => source === 'connections'))
   // The agent omits a virtual server that has no more connections than the test requests.
   if (all.length === 0) return [toSeries(own, 60)]
-  // An open connection counts again in each minute, even after its client was cut off. After a failover, it does not count at all.
+  // The list is useless if many connections stay open: each counts again in every minute, even after its client was cut off, and
+  // not at all after a failover.
   const open: number = sumBy(servers, ({ connections = 0 }) => connections)
   return open > sumBy(all, traffic => sumPresent(traffic).requests) / 4 ? undefined : all
 }
@@ -85,6 +91,7 @@ function readProxy(
   snapshot: Snapshot,
 ): ClientReading | undefined {
   const { sources: ofProgram = [] } = findNamed(view.programs ?? [], tree.balancer.name) ?? {}
+  // `hidesRequests`: the problem of a source may hide requests. If it is readable nevertheless, it is a buffered log.
   const sources: SourceReport[] = [
     ...ofProgram.filter(({ isPartial }) => !isPartial),
     ...(view.sources?.filter(({ hidesRequests }) => hidesRequests) ?? []),
@@ -101,6 +108,7 @@ function readProxy(
   const hasCounters = tree.pools.some(({ traffic }) => traffic?.some(({ source }) => source !== 'log'))
   const choose = (): readonly { services: readonly string[]; all: Traffic[] }[] => {
     if (whole === undefined || hasCounters) return pools
+    // The websites are enough if they have nearly all requests of the program.
     const isExact: boolean = count(websites.flatMap(({ all }) => all)) >= 0.9 * count([whole])
     return isExact ? websites : [{ services: websites.flatMap(({ services }) => services), all: [whole] }]
   }
@@ -110,9 +118,10 @@ function readProxy(
   const own: number = hasCounters
     ? countOwnRequests('counters', countVisits(snapshot)) * Math.max(1, listRecentRuns(snapshot).length / 3)
     : testRequestsPerRun
+  // `shared` counts the services that this source cannot tell apart.
   if (series.length > 0)
     return { unit: 'request', series, own, shared: uniq(parts.flatMap(({ services }) => services)).length }
-  // The agent omits what has no line in a readable log.
+  // The agent omits a part without any line in the log. So no series means no clients, if all logs are free of problems.
   const isIdle: boolean =
     !hasCounters &&
     sources.length > 0 &&

@@ -40,6 +40,7 @@ export interface TrafficContext {
  */
 const maxWebsiteWindow: number = 100
 
+/** Rates the last minute of one source. `maxWindow` is the longest time bucket, in seconds, that can prove success. */
 export function readTraffic(
   traffic: Traffic,
   context: TrafficContext,
@@ -56,6 +57,10 @@ export function readTraffic(
   }
 }
 
+/**
+ * Returns `works` only for fresh successes beyond the test requests, and `fails` only for more requests than those.
+ * `rejected` is the most frequent 4xx that has not counted as a failure. It `isWide` if many clients get it.
+ */
 function rateTraffic(
   traffic: Traffic,
   context: TrafficContext,
@@ -78,6 +83,7 @@ function rateTraffic(
   const isRecent: boolean = age <= freshSeconds && Number(buckets[countIdle(traffic)]?.seconds) <= maxWindow
   if (succeeded <= ownPerMinute * Math.max(1, present.seconds / 60) || !isRecent)
     return { result: 'unknown', reason: 'no visitors' }
+  // Requests from before the last reload say nothing about the present configuration.
   return age > (context.loadAge ?? age) ? { result: 'unknown', reason: 'expired' } : { result: 'works' }
 }
 
@@ -116,8 +122,8 @@ export function listServiceTraffic(tree: DirectorTree, context: TrafficContext):
 }
 
 /**
- * Returns the traffic that only belongs to services to which the monitoring host gets no connection.
- * `findNetwork` returns the network of that host for such a service.
+ * Returns the client traffic of the services that the monitoring host cannot connect to, unless another service shares it.
+ * `findNetwork` returns the network of the monitoring host for such a service, and undefined for any other.
  */
 export function listOwnTraffic(
   tree: DirectorTree,
@@ -140,7 +146,7 @@ export function listOwnTraffic(
  */
 function listNewConnections({ services, servers, traffic: ofPool = [] }: Pool): ServiceTraffic[] {
   const sources = [...ofPool, ...servers.flatMap(({ traffic = [] }) => traffic)].map(({ source }) => source)
-  // Most clients get no answer then, whatever the others get.
+  // The source `handshakes` only exists while most clients get no answer, so the other connections prove nothing.
   if (sources.includes('handshakes')) return []
   return servers.flatMap(({ traffic: all = [], connections = 0 }) =>
     all.flatMap(traffic =>
@@ -151,6 +157,7 @@ function listNewConnections({ services, servers, traffic: ofPool = [] }: Pool): 
   )
 }
 
+/** Returns an entry which says that nothing is known about the real clients, and why. */
 export function makeUnknown(
   reason: EvidenceEntry['reason'],
   { director, time }: { readonly director: string | undefined; readonly time: number },

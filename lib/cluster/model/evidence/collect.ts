@@ -47,6 +47,7 @@ import {
 import { indexFailovers } from './failovers.ts'
 import { countVisits } from './silence.ts'
 
+/** An entry says that one source has shown something to work or to fail, or why it shows nothing. It contains no verdict. */
 export function collectEvidence(snapshot: Snapshot, parts: ClusterParts): Evidence {
   const reports = groupRequests(snapshot, parts.index)
   const time: number = snapshot.ended
@@ -59,6 +60,7 @@ export function collectEvidence(snapshot: Snapshot, parts: ClusterParts): Eviden
     list: (tree: DirectorTree, context: TrafficContext) => KeyedEntry[],
   ): KeyedEntry[] => trees.flatMap(tree => list(tree, makeContext(tree, snapshot, parts)))
   const clients: ClientRates = followClientRates(snapshot, parts)
+  // The services whose clients have stopped coming. After a pause of the checks, no run has seen them stop.
   const silent = new Set(
     clients.silences.flatMap(({ service, isAfterPause }) => (isAfterPause ? [] : service)),
   )
@@ -75,18 +77,18 @@ export function collectEvidence(snapshot: Snapshot, parts: ClusterParts): Eviden
       ...(silent.has(service) ? [makeUnknown('clients stopped', place)] : []),
     ].map(entry => ({ key, entry }))
   }
-  const services: EntriesByName = toRecords([
+  const services: EntriesByName = groupByKey([
     ...parts.services.flatMap(readService),
     ...readTrees(active, listServiceTraffic),
     ...readTrees(active, listPoolEntries),
   ])
-  const websites: EntriesByName = toRecords([
+  const websites: EntriesByName = groupByKey([
     ...listVisitEntries(snapshot, findVipOwner),
     ...readTrees(active, listWebsiteTraffic),
   ])
   const findNetwork = (key: string): string | undefined =>
     reports.get(key)?.[0]?.observed?.requests?.[0]?.network
-  const ofOthers: EntriesByName = toRecords(
+  const ofOthers: EntriesByName = groupByKey(
     readTrees(active, (tree, context) => listOwnTraffic(tree, context, findNetwork)),
   )
   const byKey = new Map(parts.services.map(service => [service.key, service]))
@@ -100,11 +102,11 @@ export function collectEvidence(snapshot: Snapshot, parts: ClusterParts): Eviden
     ofOtherNetworks: key => ofOthers.get(key) ?? [],
     ofFailover: indexFailovers(snapshot, parts),
     listServers: () =>
-      toRecords(readTrees(parts.trees, (tree, context) => listServerEntries(tree, context, byKey))),
+      groupByKey(readTrees(parts.trees, (tree, context) => listServerEntries(tree, context, byKey))),
   }
 }
 
-function toRecords(all: readonly KeyedEntry[]): EntriesByName {
+function groupByKey(all: readonly KeyedEntry[]): EntriesByName {
   const records = new Map<string, EvidenceEntry[]>()
   for (const { key, entry } of all) records.getOrInsert(key, []).push(entry)
   return records
@@ -281,13 +283,14 @@ function indexFailures(
     const { holders } = findVip(vip)
     const hosts = new Set([
       ...(holders.length > 0 ? holders : namesOf(directors)),
-      // Only with IPVS, the logs of the servers count.
+      // The logs of the servers only count with IPVS, whose pools have no name.
       ...pools.flatMap(pool => (pool.name === '' ? namesOf(listServing(pool)) : [])),
     ])
     return [...hosts].flatMap(host => byHost.get(host) ?? []).slice(0, maxFailures)
   }
 }
 
+/** Describes a source that consists of checks. `hasOwnAlarm`: a rule reports its failure, so its loss needs no second alarm. */
 function readChecks(name: string, isReadable: boolean, reports: readonly Report[]): Omit<HostSource, 'host'> {
   if (isReadable) return { name, isReadable, hasOwnAlarm: true }
   const problems = reports.flatMap(report => report.problems)
@@ -296,7 +299,10 @@ function readChecks(name: string, isReadable: boolean, reports: readonly Report[
   return { name, isReadable, hasOwnAlarm: true, reason: text, actions }
 }
 
-/** Turns the test requests to websites into entries. Most responses come from earlier snapshots. */
+/**
+ * Turns the test requests to websites (visits) into entries. Most responses come from earlier snapshots.
+ * A visit without a `path` only fetches the certificate. One with `standby` goes to the own address of that director.
+ */
 function listVisitEntries(
   { websites, ended }: Snapshot,
   findVipOwner: (vip: string) => string | undefined,
@@ -345,8 +351,8 @@ function listVisitEntries(
 }
 
 /**
- * Rates the response of a website. A good one expires if a turn to repeat it was missed, and at a reload or a failover.
- * A bad one lasts until a better one comes.
+ * Rates the response of a website. A good one expires after two intervals, and at a reload or a failover, which change the
+ * `generation`. A bad one lasts until a better one comes. `answer.page` has the time of the status if that is older.
  */
 function rateAnswer(
   visit: WebsiteRequest,

@@ -16,7 +16,7 @@ export type NoEvidenceReason =
   | 'no result'
   | 'needs no answer'
   | 'never worked' // the website may refuse the monitoring host on purpose
-  | 'refused' // a page that has worked answers us with 4xx, perhaps on purpose
+  | 'refused' // a page that has worked answers the test request with 4xx, perhaps on purpose
   | 'no visitors' // too few in the last seconds to tell them from test requests
   | 'clients stopped' // their work may be done, but a fault in front of the logs looks the same
   | 'some fail' // too few for a proof, or only with 4xx
@@ -86,7 +86,7 @@ export interface Evidence extends ClientRates {
 export interface PossibleFailover {
   readonly from: string
   readonly to: string
-  /** `stop`, `death`, or a tracker as keyOf() writes it. */
+  /** `stop` (of keepalived), `death` (of the host), or a failing tracker such as `interface eth0`. */
   readonly event: string
   readonly vips: ReadonlySet<string>
 }

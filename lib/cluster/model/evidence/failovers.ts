@@ -14,10 +14,15 @@ import type { Evidence, PastFailover, PossibleFailover } from './evidence.ts'
 
 const maxDays: number = 90
 
+/** True if the last saved run lies in the future. */
 export function isClockSetBack({ occurrences, ended }: Snapshot): boolean {
   return (occurrences?.failovers?.last.time ?? 0) > ended + clusterFiles.occurrences.maxAhead
 }
 
+/**
+ * Returns a function that finds the best recorded failover for a possible one, with the reason (`flaw`) why it proves nothing.
+ * Its `event` is `stop` (of keepalived), `death` (of the host) or a tracker. `hosts` has the checksums of the settings.
+ */
 export function indexFailovers(snapshot: Snapshot, parts: ClusterParts): Evidence['ofFailover'] {
   const all: readonly Failover[] = snapshot.occurrences?.failovers?.list ?? []
   let present: readonly HostSums[] | undefined
@@ -74,6 +79,7 @@ function hasLeader({ vip = '', replicas, direct }: Service, { leaderships }: Clu
   )
 }
 
+/** Returns why the settings of a host may differ from those before the failover, or undefined if they are the same. */
 function compareSums(
   host: string,
   before: HostSums | undefined,

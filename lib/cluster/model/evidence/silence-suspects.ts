@@ -24,7 +24,7 @@ const toleranceMs = { before: 5_000, after: 20_000 }
 /** Caches the unpacked journals, because the clients of hundreds of services may vanish together. */
 const knownSettings = new WeakMap<ClusterParts, ClusterSettings>()
 
-/** Returns the VIP owner. Without a log, the first run that has seen it stands for its takeover. */
+/** Returns the VIP owner, and when it took over. If no log shows that time, it is that of the first run that saw this owner. */
 export function findOwner(
   { vip, branches }: Service,
   last: VipOwner | undefined,
@@ -60,8 +60,9 @@ export function suspectChange(
     parts,
     () => new ClusterSettings(snapshot, parts, [], []),
   )
+  // Only the real servers of IPVS, whose pools have no name, are on the path to the clients.
   const servers = service.pools.flatMap(({ name, servers }) => (name === '' ? servers : []))
-  // Open connections may outlast a change, so both directions get the long tolerance.
+  // Open connections may outlast a change, so both directions get the long tolerance. `loaded` is the time of its reload.
   const isAtOnset = ({ loaded, ...change }: SettingChange): boolean =>
     (loaded ?? change.until) >= from - toleranceMs.after &&
     (loaded ?? change.from) <= until + toleranceMs.after
@@ -82,8 +83,8 @@ export function suspectChange(
 }
 
 /**
- * True if a setting can stop remote clients, but not the hosts of the cluster.
- * Only such a setting fits, because test requests still pass.
+ * True if a change can stop remote clients, but not the hosts of the cluster. Only such a change fits, because test requests
+ * still pass. Examples: a route of a proxy, rp_filter, a lower TTL, the default route, or a rule for a foreign address.
  */
 function canStopClients(change: SettingChange, parts: ClusterParts): boolean {
   const { kind, name, before, after } = change

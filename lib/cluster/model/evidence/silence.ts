@@ -1,4 +1,7 @@
-/** The one test for clients that vanish. It works on the time buckets of any source, so it covers all balancers. */
+/**
+ * The test for clients that vanish. It works on the time buckets of any source, so it covers all balancers.
+ * A bucket has the requests of `seconds` seconds, and has ended `age` seconds before the snapshot.
+ */
 
 import {
   freshSeconds,
@@ -30,7 +33,10 @@ export const minMissing: number = 2 * testRequestsPerRun
 /** Traffic has collapsed if at most this part of the usual requests arrives. */
 const collapsedPart: number = 0.25
 
-/** Returns how many test requests one minute of a source may contain. Several services and people may send some. */
+/**
+ * Returns how many test requests one minute of a source may contain.
+ * Counters include all of them: those of several monitoring services and people, and the `visits` to websites.
+ */
 export function countOwnRequests(source: Traffic['source'], visits: number): number {
   return source === 'counters' ? 3 * testRequestsPerRun + visits : testRequestsPerRun
 }
@@ -87,6 +93,7 @@ export function findDrop(
       const requests: number = sumBy(buckets, ({ age, requests }) => (age < seconds ? requests : 0))
       return { seconds, usual: findUsual(seconds), remaining: requests / seconds }
     })
+  // The clearest drop is the one whose requests stay furthest below the threshold for a collapse.
   const margin = ({ seconds, usual, remaining }: TrafficDrop): number =>
     seconds * (collapsedPart * usual - remaining)
   return drops

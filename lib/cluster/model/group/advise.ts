@@ -24,7 +24,7 @@ function addKnownFix(problem: Problem, parts: ClusterParts): Problem {
     : addProxyFix(problem, parts)
 }
 
-/** Adds to a failing service which director is behind it, and how the others respond. */
+/** Adds to the text of a failed test request which director has the VIP, and how the other directors respond. */
 function addComparison(problem: Problem, all: readonly Problem[], parts: ClusterParts): Problem {
   const [service] = problem.services ?? []
   if (problem.state === 'UNKNOWN' || problem.isDoubted || service === undefined) return problem
@@ -49,6 +49,7 @@ function describeProgram(
   if (hasTrait(values.reason ?? rule, 'certificate')) return ''
   const vipOwner = parts.findDirector(parts.findVip(vip).holders[0])
   const program = findProgram(vipOwner, key)
+  // With `namesCause`, the server has explained the failure itself, so the log adds nothing.
   if (program?.error !== undefined && !values.namesCause)
     return `. ${program.name} on ${vipOwner?.name} has logged: ${program.error.text}`
   const [pool, other] = branches.find(({ director }) => director === vipOwner?.name)?.pools ?? []
@@ -57,8 +58,8 @@ function describeProgram(
 }
 
 /**
- * Compares the directors, as in `d1 holds the VIP, but d2 answers well`.
- * Returns undefined for a virtual server, and unless exactly one director has the VIP.
+ * Compares the directors, as in `d1 holds the VIP, but d2 answers well`. `service.direct` has the response of each director at
+ * its own address. Returns undefined for IPVS (which has a `scheduler`), and unless exactly one director has the VIP.
  */
 function compareDirectors(
   { rule, clients, values, hasOwnFix }: Problem,
@@ -71,8 +72,9 @@ function compareDirectors(
   const reason = values.reason ?? rule
   const start = `${holder} holds the VIP`
   if (hasTrait(reason, 'of database')) return undefined
-  // The direct requests have no limit for their time, and they need no writes.
+  // The direct requests test neither the response time nor writes, so they allow no comparison for these faults.
   if (clients === 'slow' || hasTrait(reason, 'no writes')) return start
+  // With `VIP only` or `closed`, a response at the own address comes from another program.
   const { socket } = findDirector(holder)?.sockets.find(({ key }) => key === service.key) ?? {}
   if (
     socket !== 'VIP only' &&
@@ -85,7 +87,7 @@ function compareDirectors(
   if (well.length > 0) return `${start}, but ${withVerb(well, 'answers', 'answer', 3)} well`
   const failed = others.filter(({ host }) => !service.answersOn(host).or(true))
   const alike = failed.flatMap(({ host, problem }) => (problem?.rule === reason ? host : []))
-  // For a server that names its own cause, such as a database, "failover" would be ambiguous.
+  // No outlook if the server names its own cause, as a database does: "failover" could then mean that of the database.
   const isOfAnswer: boolean = hasTrait(reason, 'answered') || hasTrait(reason, 'no reply')
   const outlook: string =
     isOfAnswer && !hasOwnFix && !values.namesCause ? ', so a failover would not help' : ''
@@ -100,7 +102,7 @@ function compareDirectors(
 
 /**
  * A logged error that is this much older than the last failure belongs to another fault.
- * That of the last test request is one check interval old.
+ * The limit exceeds one check interval, because the error may come from the test request of the previous run.
  */
 const maxLeadSeconds: number = 90
 
@@ -126,7 +128,7 @@ function addProxyFix(problem: Problem, parts: ClusterParts): Problem {
   const step = elsewhere(fix(`On ${host}, ${found.change}. Then reload ${program.name}`, program.reload))
   const others: string[] = service.branches.flatMap(({ director }) => (director === host ? [] : director))
   const repeat = others.length === 0 ? [] : [elsewhere(inspect(`Check the same on ${joinWords(others, 3)}`))]
-  // The others get their quote from the traffic, or from the comparison of the directors.
+  // Problems of the traffic and of check_vip_service quote the log elsewhere.
   const lacksQuote: boolean = traffic === undefined && problem.check !== 'check_vip_service'
   return {
     ...problem,

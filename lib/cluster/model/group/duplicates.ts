@@ -11,7 +11,7 @@ export function isDuplicate(problem: Problem, all: readonly Problem[], parts: Cl
   return findHandler(reportedRule).isDuplicate?.(problem, all, parts) ?? isOfErrorPage(problem, all)
 }
 
-/** True if a wrong response is an error that another problem reports. An error page lacks the expected text too. */
+/** True if a problem about wrong content only repeats an error status of the same service: an error page lacks the text too. */
 function isOfErrorPage(problem: Problem, all: readonly Problem[]): boolean {
   const { rule, host, shows } = problem
   if (shows !== 'content' || hasTrait(rule, 'certificate') || hasTrait(rule, 'error answer')) return false

@@ -10,7 +10,10 @@ import type { ConfiguredInstance } from '#wire/layout.ts'
 import type { ClusterParts, Service, Vip } from '../parts.ts'
 import { hasUnseenVipOwner } from '../vips.ts'
 
-/** A node of the graph: one part of a cluster on some hosts, as far as some subjects need it. */
+/**
+ * A node of the graph: one component (`part`) on some hosts. `subjects` are the VIPs, services and servers that need it.
+ * A kind of subject that is undefined stands for all of them.
+ */
 export interface DependencyNode {
   readonly part: ClusterComponent
   /** The hosts of the part; undefined for any host. */
@@ -20,7 +23,7 @@ export interface DependencyNode {
   readonly isCertain: boolean
 }
 
-/** These parts belong to a VIP or a service, whichever host reports their problems. */
+/** The components that belong to a VIP or a service and not to one host, whichever host reports their problems. */
 const shared: readonly ClusterComponent[] = [
   'service',
   'content',
@@ -112,6 +115,7 @@ export class DependencyGraph {
           ? subjects
           : undefined
       case 'behind NAT':
+        // No service leads to this dependency. The empty set only matches the problems that name no service.
         return hosts.some(name => this.#behindNat.has(name)) ? { services: new Set() } : undefined
       case 'local': {
         const isLocal = ({ scheduler, vip }: Service) =>
@@ -119,6 +123,7 @@ export class DependencyGraph {
         return subjects.services?.values().some(isLocal) ? subjects : undefined
       }
       default: {
+        // The remaining conditions are forwarding methods: only the real servers with that method need the dependency.
         const servers = [...(subjects.services ?? this.#parts.services)].flatMap(service => service.servers)
         const names = new Set(
           servers.flatMap(({ address, method }) =>
@@ -168,7 +173,7 @@ export function doOverlap(
   return kinds.every(kind => other[kind] === undefined || one[kind]?.isDisjointFrom(other[kind]) !== true)
 }
 
-/** True if this director has the VIP, or if nobody is known to have it and this director cannot tell. */
+/** True if this director has the VIP, or if nobody is known to have it and this director has not reported on it. */
 function mayHold(director: string, { holders, instances }: Vip): boolean {
   // Without VRRP, a router may also send clients to a director that is down or has lost the VIP.
   if (instances.size === 0) return true

@@ -1,3 +1,8 @@
+/**
+ * Groups the problems of a cluster into faults. A fault has one cause, the same problem on other hosts (`alike`), and the
+ * problems that these explain (`consequences`). `shows` is the component that a problem shows to fail.
+ */
+
 import { worstImpact } from '@lvs/checks/rules'
 import { groupAlike, type NonEmpty, orderBy } from '@lvs/host/data'
 import type { Impact } from '@lvs/host/findings'
@@ -24,20 +29,22 @@ export function groupFaults(problems: readonly Problem[], parts: ClusterParts): 
     origins.get(problem)?.causes.has(problem) ? 'causes' : 'explained',
   )
   const uncertain = new Set(explained.filter(each => origins.get(each)?.isCertain === false))
-  const collect = (alike: readonly Problem[]): FaultDraft[] => {
+  // Builds the fault of one group of causes.
+  const makeDrafts = (alike: readonly Problem[]): FaultDraft[] => {
     const [cause] = alike
     if (cause === undefined) return []
     const own = new Set(alike)
     const consequences = explained.filter(each => origins.get(each)?.causes.isDisjointFrom(own) === false)
+    // A guess only counts if it explains another problem.
     if (hasTrait(cause.rule, 'guess') && consequences.length === 0) return []
-    const felt = alike.some(isWebsiteInDowntime) ? [] : [...alike, ...consequences]
-    const affecting = felt.filter(each => affectsClients(each, consequences, parts))
+    const mayAffect = alike.some(isWebsiteInDowntime) ? [] : [...alike, ...consequences]
+    const affecting = mayAffect.filter(each => affectsClients(each, consequences, parts))
     const hurtsUsers = affecting.length > 0
     const { planned = [], others = [] } = Object.groupBy(alike, each =>
       !hurtsUsers && isExpected(each) ? 'planned' : 'others',
     )
     // The same fault may be planned on one host, but not on another.
-    if (planned.length > 0 && others.length > 0) return [...collect(others), ...collect(planned)]
+    if (planned.length > 0 && others.length > 0) return [...makeDrafts(others), ...makeDrafts(planned)]
     return [
       {
         cause,
@@ -53,7 +60,7 @@ export function groupFaults(problems: readonly Problem[], parts: ClusterParts): 
       },
     ]
   }
-  const found = groupByFault(causes).flatMap(collect)
+  const found = groupByFault(causes).flatMap(makeDrafts)
   // Planned work must not hide the problem of another host, even if it may explain it.
   const { excused = [], open = [] } = Object.groupBy(found, ({ isPlanned }) =>
     isPlanned ? 'excused' : 'open',
@@ -67,7 +74,7 @@ export function groupFaults(problems: readonly Problem[], parts: ClusterParts): 
       ),
     ),
   ).difference(shown)
-  const ranked = [...found, ...groupByFault([...hidden]).flatMap(collect)].toSorted(
+  const ranked = [...found, ...groupByFault([...hidden]).flatMap(makeDrafts)].toSorted(
     orderBy(
       each => each.isPlanned,
       each => !each.hurtsUsers,
@@ -86,17 +93,17 @@ export function groupFaults(problems: readonly Problem[], parts: ClusterParts): 
   })
 }
 
-/** True if the problem is about a website in a downtime. Only such a downtime also covers the requests that fail. */
+/** True for a website in a downtime on the director with its clients. Only such a downtime also excuses failing requests. */
 function isWebsiteInDowntime({ values }: Problem): boolean {
   return values.downtime === 'website' && values.isHeld === true
 }
 
 /** Groups the causes that have the same key into one fault. */
 function groupByFault(causes: readonly Problem[]): NonEmpty<Problem>[] {
-  return groupAlike(causes.toSorted(byState), keyOf)
+  return groupAlike(causes.toSorted(compareWorstFirst), keyOf)
 }
 
-function byState(one: Problem, other: Problem): number {
+function compareWorstFirst(one: Problem, other: Problem): number {
   // A service says more about clients than a ping.
   return (
     severity(one.state) - severity(other.state) || places.indexOf(other.place) - places.indexOf(one.place)
@@ -108,16 +115,17 @@ function stateOf(cause: Problem, consequences: readonly Problem[]): State {
   return worst([cause.state, ...consequences.flatMap(({ state }) => (state === 'UNKNOWN' ? [] : state))])
 }
 
+/** Returns the key by which causes merge into one fault, such as the same rule on several real servers. */
 function keyOf(problem: Problem): string {
   const { rule, variant, place, shows, servers = [], trackers, values, check } = problem
   if (hasTrait(rule, 'no result')) return `${rule} ${values.reason}`
   if (isOfWebsite(problem)) {
-    // The variant is the second in which the certificate ends, so it is the same one on each VIP.
+    // The variant of `certificate-expires` is the expiry time, so the same certificate on several VIPs is one fault.
     const where: string = rule === 'certificate-expires' ? place : problem.host
     return `${rule} ${variant} ${where} ${values.downtime} ${problem.isDoubted}`
   }
   if (place === 'real server') return `${place} ${rule}`
-  // The rule only tells who has the VIP afterwards.
+  // The rules of a failing tracker only differ in who has the VIP afterwards, so the key omits the rule.
   if (shows === 'tracker' && trackers !== undefined) return `${shows} ${[...trackers].toSorted().join()}`
   const about = [...servers].toSorted().join()
   if (shows === 'service')
@@ -138,7 +146,10 @@ function countFailing(draft: FaultDraft): number {
   return problemsOf(draft).filter(({ place, state }) => place === 'service' && state === 'CRITICAL').length
 }
 
-/** True if the checks only know what clients get, but not why. */
+/**
+ * True if the checks only know what clients get, but not why. With `namesCause`, the server has said why.
+ * A variant names failing servers.
+ */
 export function isUnexplained({ rule, shows, variant, state, values }: Problem): boolean {
   if (rule === 'wrong-source' || values.namesCause) return false
   return state !== 'UNKNOWN' && ((shows === 'service' && variant === undefined) || shows === 'VIP')
@@ -151,7 +162,7 @@ function expectPlanned(parts: ClusterParts): (problem: Problem) => boolean {
   const [able = [], unknown = [], absent = []] = [true, undefined, false].map(ability =>
     directors.flatMap(director => (canHold(director, usesVrrp) === ability ? director.name : [])),
   )
-  // No downtime covers the last director. One host alone does not know the others.
+  // A downtime does not excuse the last director that can hold the VIPs. A run on one host cannot know if it is the last.
   const [last, ...others] = able.length > 0 ? able : unknown
   const planned = new Set(names.filter(name => name !== last || others.length > 0 || isOneHost))
   const isAnyPlanned = (...names: readonly (string | undefined)[]) =>

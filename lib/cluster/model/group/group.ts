@@ -19,6 +19,7 @@ export interface GroupedProblems {
   readonly faults: readonly Fault[]
 }
 
+/** `explains` lists the problems that a problem explains although the dependency graph does not show that. */
 export function groupByCause(weighed: readonly Problem[], parts: ClusterParts): GroupedProblems {
   const open: Problem[] = weighed.filter(({ state }) => state !== 'OK')
   const distinct: Problem[] = open.filter(problem => !isDuplicate(problem, open, parts))

@@ -4,7 +4,10 @@ import type { ClusterParts } from '../parts.ts'
 import { isEmptyPool, isOfWebsite, type Problem } from '../problem.ts'
 import { listTestedServices } from '../services.ts'
 
-/** Lists the worst impact of a fault on each target. What a request has shown comes before what a check expects. */
+/**
+ * Lists the worst impact of a fault on each service or VIP. An impact is seen if a request through the VIP has shown it (the
+ * place `service`), and otherwise only expected. A seen impact wins. `hurting` are the problems that affect clients.
+ */
 export function listImpacts(
   { hurting: affecting, alike, consequences }: Omit<Fault, 'impacts'>,
   parts: ClusterParts,
@@ -13,6 +16,7 @@ export function listImpacts(
     place === 'service' ? 'seen' : 'expected',
   )
   const impacts = new Map<ClientTarget, ClientImpact>()
+  // Returns the websites or pools that fail, if the rest of the service works.
   const findPart = (target: ClientTarget, problem: Problem): ClientImpact['part'] => {
     if (isOfWebsite(problem)) return { websites: problem.about.websites }
     const { websites, pools } =
@@ -23,7 +27,7 @@ export function listImpacts(
   const add = (problem: Problem, state: ClientImpact['state'] = problem.impact?.state ?? 'WARNING'): void => {
     const isSeen: boolean = problem.place === 'service'
     for (const target of problem.impact?.targets ?? []) {
-      // If its failed request is not among those of this fault, another fault explains it.
+      // Skip a service whose failed request is not among the problems of this fault: another fault explains it.
       if (!isSeen && seen.length > 0 && typeof target !== 'string' && !target.answers.or(true)) continue
       const known: ClientImpact | undefined = impacts.get(target)
       if (known === undefined || (known.isSeen === isSeen && state === 'CRITICAL' && known.state !== state))
@@ -40,7 +44,7 @@ export function listImpacts(
   return [...impacts.values()]
 }
 
-/** True if this problem leaves open whether the clients of a service are served. */
+/** True for an UNKNOWN that leaves open whether clients are served: a service or the whole cluster could not be tested. */
 export function isDoubt({ state, place, rule, servers, values }: Problem): boolean {
   const isAboutVip = place === 'service' && servers === undefined && values.skipped === undefined
   return state === 'UNKNOWN' && (isAboutVip || hasTrait(rule, 'nothing checked'))

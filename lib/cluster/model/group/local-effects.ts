@@ -12,7 +12,7 @@ import { doClientsNotice, findServedBy, isOfWebsite, type Problem } from '../pro
 /** True if the first problem explains the second one. */
 type CauseTest = (cause: Problem, effect: Problem, all: readonly Problem[], parts: ClusterParts) => boolean
 
-/** The test for the causes of each rule. A dead service and the tracked script that notices it are one fault. */
+/** For the rule of an effect: the test that recognizes its cause. A dead service and the script that notices it are one fault. */
 const causeTests = new Map<string, CauseTest>(
   Object.entries({
     'commits-hang': isReplicaLost,
@@ -36,7 +36,9 @@ export function listLocalEffects(cause: Problem, all: readonly Problem[], parts:
     .map(({ rule, variant }) => `${rule}:${variant}`)
 }
 
-/** True if a service of a director is dead, and no tracked script there names the program. Such a script describes it best. */
+/**
+ * True if `cause` is a dead service of a director. False if a tracked script there names the program, which is the better cause.
+ */
 function isDeadService(cause: Problem, _: Problem, all: readonly Problem[]): boolean {
   const { host, rule, state, values } = cause
   if (findServedBy(cause) !== 'director' || state === 'UNKNOWN' || isOfWebsite(cause)) return false
@@ -63,12 +65,14 @@ function isReplicaLost(cause: Problem, { variant, services = new Set() }: Proble
   )
 }
 
+/** True for a failing tracked script of which it is known which program it watches. */
 function namesProgram({ shows, values }: Problem): boolean {
   return shows === 'tracker' && values.program !== undefined
 }
 
 /** True if this problem also stops the ping of the VIP: a wrong route, or a firewall rule for all protocols. */
 function stopsPing({ rule, values }: Problem): boolean {
+  // The role `holder` marks a finding about a service on the director that has its VIP.
   if (values.role !== 'holder') return false
   return rule === 'firewall-refuses'
     ? !/tcp|udp|port/.test(`${values.filterRule}`)

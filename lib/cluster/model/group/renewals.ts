@@ -5,8 +5,8 @@ import type { ClusterParts } from '../parts.ts'
 import { isOfWebsite, type Problem } from '../problem.ts'
 
 /**
- * Returns the actions for an expiring certificate.
- * If its successor is already on a director, they are a reload or a copy instead of a renewal.
+ * Returns the actions for an expiring certificate. If a renewed one is already on a director, they are a reload or a copy instead
+ * of a renewal. `service.direct` has the response of each director at its own address.
  */
 export function adviseOnExpiry(problem: Problem, parts: ClusterParts): Hint {
   const { place, host, about, services: [service] = [] } = problem
@@ -50,8 +50,8 @@ export function adviseReload(
 }
 
 /**
- * Returns the changed certificate files of a website. Only its path can show to which website a file belongs.
- * If no path names this website, each file may be its own.
+ * Returns the certificate files of a website that have changed since the proxy loaded them. A file belongs to the website if it
+ * or its directory is named after it, as in `live/example.com-0001/`. If no path names the website, all files count.
  */
 function listChanged(files: readonly CertificateFile[], website: string | undefined): string[] {
   const domain: string | undefined = website?.replace(/^www\./, '')

@@ -1,4 +1,9 @@
-/** Root cause analysis: follows each problem through the dependency graph to the problems that explain it. */
+/**
+ * Root cause analysis: follows each problem through the dependency graph to the problems that explain it. A problem `shows` that
+ * one component fails, and `breaks` some. It is caused by the problems that break what its component depends on, and by those
+ * that list it in `explains`. The component `other` stands for anything else on a host. A problem with a `peer` is a difference
+ * between the files of two directors.
+ */
 
 import { isListedInExplains } from '@lvs/checks/rules'
 import type { ClusterComponent } from '@lvs/host/findings'
@@ -13,16 +18,17 @@ import { DependencyGraph, type DependencyNode, doOverlap, isShared } from './gra
 interface ProblemOrigin {
   /** The problems that nothing else explains. Such a problem is its own cause. */
   readonly causes: ReadonlySet<Problem>
-  /** Otherwise they are only possible causes. */
+  /** False if they are only possible causes. */
   readonly isCertain: boolean
 }
 
 /** Follows each problem back to its causes. */
 export function traceOrigins(problems: readonly Problem[], parts: ClusterParts): Map<Problem, ProblemOrigin> {
   const needs = linkCauses(problems, parts)
-  const gapsOf = (problem: Problem) => needs.get(problem) ?? []
-  // A guess or a possible cause only counts if no cause is proven. A small flaw only explains an outage if nothing grave does.
-  const certainties = new Map(
+  const needsOf = (problem: Problem) => needs.get(problem) ?? []
+  // For each problem, the strictest filter whose links still explain it completely; undefined for a root cause. So a guess or a
+  // possible cause only counts if no cause is proven, and a small flaw only explains an outage if nothing grave does.
+  const linkFilters = new Map(
     problems.map(problem => [
       problem,
       [
@@ -30,29 +36,31 @@ export function traceOrigins(problems: readonly Problem[], parts: ClusterParts):
         isProven,
         isCertain,
         () => true,
-      ].find(counts => fill(gapsOf(problem), counts) !== undefined),
+      ].find(counts => selectLinks(needsOf(problem), counts) !== undefined),
     ]),
   )
   const origins = new Map<Problem, ProblemOrigin>()
-  const begin = (problem: Problem) => origins.set(problem, { causes: new Set([problem]), isCertain: true })
+  const markAsRoot = (problem: Problem) =>
+    origins.set(problem, { causes: new Set([problem]), isCertain: true })
+  // Returns the origin of a problem, or undefined while the origins of its own causes are still unknown.
   const settle = (problem: Problem): ProblemOrigin | undefined => {
-    const links = fill(
-      gapsOf(problem),
-      link => origins.has(link.cause) && certainties.get(problem)?.(link) === true,
+    const links = selectLinks(
+      needsOf(problem),
+      link => origins.has(link.cause) && linkFilters.get(problem)?.(link) === true,
     )
     const before = links?.flatMap(({ cause }) => origins.get(cause) ?? []) ?? []
     const causes = new Set(uniq(before).flatMap(origin => [...origin.causes]))
     return links && { causes, isCertain: links.every(isCertain) && before.every(origin => origin.isCertain) }
   }
-  for (const problem of problems) if (certainties.get(problem) === undefined) begin(problem)
+  for (const problem of problems) if (linkFilters.get(problem) === undefined) markAsRoot(problem)
   while (origins.size < problems.length) {
     const open = problems.filter(problem => !origins.has(problem))
     const settled = open.map(problem => [problem, settle(problem)] as const)
     for (const [problem, origin] of settled) if (origin !== undefined) origins.set(problem, origin)
     if (settled.some(([, origin]) => origin !== undefined)) continue
-    // These explain each other, as two services with the same broken real server do. One of them stands for all.
+    // No progress means a cycle, as with two services that have the same broken real server. One member becomes the root.
     const causesOf = (problem: Problem) =>
-      gapsOf(problem).flatMap(({ links }) => links.map(({ cause }) => cause))
+      needsOf(problem).flatMap(({ links }) => links.map(({ cause }) => cause))
     // The choice must not depend on the order of the problems.
     const ranked = open.toSorted(
       (one, other) =>
@@ -60,7 +68,7 @@ export function traceOrigins(problems: readonly Problem[], parts: ClusterParts):
         Number(one.host > other.host) - Number(one.host < other.host),
     )
     const mutual = ranked.find(each => causesOf(each).some(cause => causesOf(cause).includes(each)))
-    for (const each of [mutual ?? open.slice(0, 1)].flat()) begin(each)
+    for (const each of [mutual ?? open.slice(0, 1)].flat()) markAsRoot(each)
   }
   return origins
 }
@@ -68,6 +76,7 @@ export function traceOrigins(problems: readonly Problem[], parts: ClusterParts):
 const isCertain = (link: CauseLink): boolean => link.isCertain
 const isProven = (link: CauseLink): boolean => isCertain(link) && !hasTrait(link.cause.rule, 'guess')
 
+/** True for a proven cause that can bring an outage: neither a symptom, nor a harmless mistake in a file, nor only slowness. */
 function isGrave(link: CauseLink): boolean {
   const { check, rule, state, clients, place } = link.cause
   const isSmallMistake: boolean =
@@ -75,15 +84,15 @@ function isGrave(link: CauseLink): boolean {
   return isProven(link) && place !== 'service' && !isSmallMistake && findRule(check, rule)?.clients !== 'slow'
 }
 
-/** Returns the links that fill all needs; undefined if one stays open. */
-function fill(
+/** Returns the links that pass the filter `counts` and meet all needs; undefined if a need stays open, or if there is none. */
+function selectLinks(
   needs: readonly CauseRequirement[],
   counts: (link: CauseLink) => boolean,
 ): CauseLink[] | undefined {
   const used: CauseLink[][] = []
   for (const need of needs) {
     const links = need.links.filter(counts)
-    // If no packet gets as far as the real servers, their faults are not the cause.
+    // A cause for all servers wins: if no packet gets as far as the real servers, their own faults are not the cause.
     const whole = links.filter(({ servers }) => servers === undefined)
     const covered = () => new Set(links.flatMap(({ servers = [] }) => [...servers]))
     if (links.length === 0 || (whole.length === 0 && !need.servers.isSubsetOf(covered()))) return undefined
@@ -95,7 +104,7 @@ function fill(
 /** A problem on something that a symptom depends on. */
 interface CauseLink {
   readonly cause: Problem
-  /** Otherwise it is only a possible cause. */
+  /** False if it is only a possible cause. */
   readonly isCertain: boolean
   /** Set if the cause only explains the share of these real servers. */
   readonly servers?: ReadonlySet<string>
@@ -133,6 +142,7 @@ function linkCauses(problems: readonly Problem[], parts: ClusterParts): Map<Prob
         located.getOrInsert(keyOf(part, host), []).push(problem)
   const findAt = ({ part, hosts = [] }: DependencyNode) =>
     (isShared(part) ? [undefined] : hosts).flatMap(host => located.get(keyOf(part, host)) ?? [])
+  // The problems that name their effects explicitly.
   const naming = problems.filter(({ explains }) => explains?.length)
   const unhealthy = new Set(
     problems.flatMap(({ shows, servers = [] }) =>
@@ -147,10 +157,10 @@ function linkCauses(problems: readonly Problem[], parts: ClusterParts): Map<Prob
     if (symptom.shows === undefined && named.length === 0 && symptom.peer === undefined) return []
     const before = followed.get(symptom.host) ?? 0
     if (before >= maxFollowed) return []
-    const shares = listShares(symptom)
-    followed.set(symptom.host, before + shares.length)
-    return shares.map(share => {
-      const subjects = graph.complete(share)
+    const pieces = splitSymptom(symptom)
+    followed.set(symptom.host, before + pieces.length)
+    return pieces.map(piece => {
+      const subjects = graph.complete(piece)
       const nodes = listNodes(symptom, subjects, unhealthy, graph)
       const links = [
         ...nodes.flatMap(node =>
@@ -159,10 +169,10 @@ function linkCauses(problems: readonly Problem[], parts: ClusterParts): Map<Prob
             .flatMap(cause => linkAt(node, cause, symptom) ?? []),
         ),
         ...named.flatMap(cause => linkByName(cause, symptom, subjects) ?? []),
-        ...findMisreadings(symptom, share).flatMap(cause => linkMisreading(cause, symptom) ?? []),
+        ...findMisreadings(symptom, piece).flatMap(cause => linkMisreading(cause, symptom) ?? []),
       ]
       const fitting = symptom.rule === 'wrong-source' ? links.filter(skipsDirector) : links
-      return { links: fitting, servers: listNeeded(symptom, subjects, parts) }
+      return { links: fitting, servers: listServersToExplain(symptom, subjects, parts) }
     })
   }
   return new Map(problems.map(problem => [problem, findNeeds(problem)]))
@@ -176,7 +186,7 @@ function skipsDirector({ cause: { breaks = [] } }: CauseLink): boolean {
   return breaks.includes('gateway')
 }
 
-/** Returns the parts on which a problem lies. */
+/** Returns the components at which a problem may be a cause. */
 function listBroken(problem: Problem): Set<ClusterComponent> {
   const { breaks, state, check, rule, peer, place } = problem
   const parts = new Set(breaks)
@@ -194,7 +204,7 @@ function listBroken(problem: Problem): Set<ClusterComponent> {
  * Splits a symptom into the pieces that each need a cause.
  * A problem about real servers is explained server by server, and any other one by service or by VIP.
  */
-function listShares(symptom: Problem): Subjects<Service>[] {
+function splitSymptom(symptom: Problem): Subjects<Service>[] {
   const { servers, services, vips } = symptom
   if (servers !== undefined) return [symptom]
   if (services?.size)
@@ -220,11 +230,12 @@ function listNodes(
   const hosts = place === 'service' ? [...(subjects.servers ?? [])] : [host]
   const nodes = [...graph.walk({ part, hosts, subjects, isCertain: true })]
   if (part !== 'reach' && part !== 'agent') return nodes
-  // If the directors do not reach a real server either, the path from the monitoring host is not the cause.
+  // A host that the monitoring host cannot reach: if the directors miss it too, only its own components can be the cause.
+  // Otherwise only certain dependencies count.
   return nodes.filter(node => (unhealthy.has(host) ? node.hosts === hosts : node.isCertain))
 }
 
-/** True if a problem of this part is about the same things as the symptom. */
+/** True if a problem at this node is about the same VIPs, services and servers as the symptom, so that it may cause it. */
 function liesOn(
   { part, subjects }: DependencyNode,
   cause: Problem,
@@ -263,15 +274,20 @@ function needsKnownTracker(cause: Problem, symptom: Problem): boolean {
   return isShared(symptom.shows) || (state === 'WARNING' && findBasis(cause) === 'lint')
 }
 
+/** True if a mistake in keepalived.conf can cause an error in the log: a failed start, or a complaint of the parser. */
 function canCause({ check, rule, state, trackers }: Problem, { variant, values }: Problem): boolean {
-  // keepalived runs with a small mistake in its file. And no mistake sends it SIGKILL.
+  // Only a CRITICAL mistake stops keepalived, and no mistake sends it SIGKILL.
   if (variant === 'service-failed')
     return state === 'CRITICAL' && !String(values.logged).includes('status=9/KILL')
-  // A warning about a script is not a parser error: keepalived logs it separately.
+  // A warning about a script is no parser error if keepalived says nothing about it while parsing (its rule has `silence`).
   const isOfScript: boolean = state === 'WARNING' && trackers !== undefined
   return variant !== 'config-error' || !isOfScript || findRule(check, rule)?.silence === undefined
 }
 
+/**
+ * Links a cause at a node of the graph.
+ * The link is certain if all dependencies up to the node are, or if both problems affect clients.
+ */
 function linkAt(
   { part, isCertain }: DependencyNode,
   cause: Problem,
@@ -279,7 +295,7 @@ function linkAt(
 ): CauseLink | undefined {
   const servers = ofSomeServers.includes(part) ? cause.servers : undefined
   if (part === 'other' && cause.breaks?.includes('other') === false) return undefined
-  // A notify script is not tracked.
+  // A faulty script without a tracker is a notify script, which only may be the cause.
   const isUntracked = part === 'tracker' && cause.trackers === undefined && symptom.shows !== 'tracker'
   const isForeseen = part === 'other' && doClientsNotice(cause) && doClientsNotice(symptom)
   if ((isCertain && !isUntracked) || isForeseen) return { cause, isCertain: true, servers }
@@ -291,7 +307,7 @@ function linkAt(
 
 /** Links a cause with an effect that its rule names explicitly. */
 function linkByName(cause: Problem, effect: Problem, subjects: Subjects<Service>): CauseLink | undefined {
-  // The model has compared their pools and servers already.
+  // linkTraffic() has compared their pools and servers already.
   if (hasTrait(effect.rule, 'of traffic')) return { cause, isCertain: true }
   const isAboutServers =
     cause.servers !== undefined && subjects.servers !== undefined && effect.place !== 'VIP'
@@ -300,7 +316,7 @@ function linkByName(cause: Problem, effect: Problem, subjects: Subjects<Service>
   const staysOnHost =
     effect.place === 'real server' ||
     (isOfHost(cause) && isOfHost(effect) && !isShared(effect.shows) && !isAboutServers)
-  // A real server may fail on one port only.
+  // One failing service does not explain another one as a whole, because a real server may fail on one port only.
   if (cause.place === 'service' && effect.place === 'service' && effect.servers === undefined)
     return undefined
   if (staysOnHost && cause.host !== effect.host) return undefined
@@ -308,17 +324,19 @@ function linkByName(cause: Problem, effect: Problem, subjects: Subjects<Service>
   return { cause, isCertain: true, servers: isAboutServers ? cause.servers : undefined }
 }
 
+/** Links a line that keepalived misreads with a difference between two directors. */
 function linkMisreading(cause: Problem, difference: Problem): CauseLink | undefined {
   if (isListedInExplains(difference, cause)) return undefined
   return { cause, isCertain: cause.state === 'CRITICAL' }
 }
 
-function listNeeded(
+/** Returns the real servers that each need a cause: all of a service for an outage or an empty pool, or else those named. */
+function listServersToExplain(
   symptom: Problem,
   { services = new Set() }: Subjects<Service>,
   { index }: ClusterParts,
 ): ReadonlySet<string> {
-  // A scheduler that hashes sends all connections of one client to the same real server.
+  // With sh, mh, dh and lblc, all test connections go to one real server, so an outage does not prove that all fail.
   const isSpread = [...services].every(({ scheduler = '' }) => !/^[smd]h$|^lblc/.test(scheduler))
   const needsAll =
     (isOutage(symptom) && isSpread) || (symptom.shows === 'pool' && symptom.servers === undefined)
@@ -328,41 +346,41 @@ function listNeeded(
 }
 
 /**
- * Returns a function that finds the mistakes in one file that may make it differ from the other:
- * keepalived loses what it cannot read. A lesser mistake does not count, because it would hide the difference.
+ * Returns a function that finds the mistakes which may explain a difference between two files, because keepalived drops what it
+ * cannot parse. A mistake that both files have does not count, nor a less severe one, which would hide the difference.
  */
 function indexMisreadings(
   problems: readonly Problem[],
-): (difference: Problem, share: Subjects<Service>) => Problem[] {
+): (difference: Problem, piece: Subjects<Service>) => Problem[] {
   const ofHost = Map.groupBy(
     problems.filter(({ check, rule, peer }) => peer === undefined && isMisreading(check, rule)),
     ({ host }) => host,
   )
-  const listOwn = (host: string, other: string, share: Subjects<Service>): Problem[] => {
+  const listOwn = (host: string, other: string, piece: Subjects<Service>): Problem[] => {
     const [here = [], there = []] = [host, other].map(name =>
-      ofHost.get(name)?.filter(problem => concerns(problem, share)),
+      ofHost.get(name)?.filter(problem => concerns(problem, piece)),
     )
     return here.filter(({ rule }) => !there.some(problem => problem.rule === rule))
   }
-  return ({ host, peer, state, values: { missingFrom } }, share) =>
+  return ({ host, peer, state, values: { missingFrom } }, piece) =>
     peer === undefined
       ? []
       : [
-          ...(missingFrom === 'peer' ? [] : listOwn(host, peer, share)),
-          ...(missingFrom === 'own' ? [] : listOwn(peer, host, share)),
+          ...(missingFrom === 'peer' ? [] : listOwn(host, peer, piece)),
+          ...(missingFrom === 'own' ? [] : listOwn(peer, host, piece)),
         ].filter(problem => severity(problem.state) <= severity(state))
 }
 
 /** True if a mistake in a file concerns these subjects. A mistake stays in its block, unless its rule says otherwise. */
-function concerns(mistake: Problem, share: Subjects<Service>): boolean {
+function concerns(mistake: Problem, piece: Subjects<Service>): boolean {
   if ('leavesBlock' in (findRule(mistake.check, mistake.rule) ?? {})) return true
   const isOfInstance = ({ instances, services }: Subjects<Service>) =>
     instances !== undefined && services === undefined
   const isInBlock = ({ instances, services }: Subjects<Service>) => (instances ?? services) !== undefined
   return (
     isInBlock(mistake) &&
-    isInBlock(share) &&
-    isOfInstance(mistake) === isOfInstance(share) &&
-    doOverlap(mistake, share, ['instances', 'vips', 'services', 'servers'])
+    isInBlock(piece) &&
+    isOfInstance(mistake) === isOfInstance(piece) &&
+    doOverlap(mistake, piece, ['instances', 'vips', 'services', 'servers'])
   )
 }

@@ -23,8 +23,8 @@ export interface TrafficLinks {
 }
 
 /**
- * Finds the duplicates and the causes of the traffic problems.
- * The largest one comes first, because its server may explain the smaller ones.
+ * Finds the duplicates and the causes of the traffic problems. Each traffic finding has one problem for its impact (at the place
+ * `service`), and may have one for its outliers. The largest comes first, because its server may explain the smaller ones.
  */
 export function linkTraffic(problems: readonly Problem[]): TrafficLinks {
   const kept = new Set(problems.filter(({ traffic }) => traffic === undefined))
@@ -36,7 +36,7 @@ export function linkTraffic(problems: readonly Problem[]): TrafficLinks {
     .toSorted(orderBy(({ finding }) => -finding.impact.failed))
   for (const { impact, finding } of impacts) {
     const others: Problem[] = [...kept]
-    const symptoms: Problem[] = others.filter(other => isOwnSymptom(other, finding, impact))
+    const symptoms: Problem[] = others.filter(other => isTestOfSamePath(other, finding, impact))
     if (symptoms.some(symptom => showsMore(symptom, finding) && !isWorse(impact, symptom))) continue
     if (
       others.some(
@@ -65,16 +65,17 @@ function isWorse(one: Problem, other: Problem): boolean {
   return one.state === 'CRITICAL' && other.state !== 'CRITICAL'
 }
 
+/** True if the traffic problem replaces this failed test request. */
 function isCovered(symptom: Problem, finding: TrafficFinding, impact: Problem): boolean {
   if (finding.kind === 'slow' && symptom.clients !== 'slow') return false
   const { status, reason } = symptom.values
-  // A test request meets the errors of the clients by chance, and that must not change the state from run to run.
-  const isSample: boolean = status === undefined ? reason === 'status' : Number(status) >= 500
-  return isSample || !isWorse(symptom, impact)
+  // A test request only meets an error status by chance. So it is replaced even if it is worse, or the state would flap.
+  const isServerError: boolean = status === undefined ? reason === 'status' : Number(status) >= 500
+  return isServerError || !isWorse(symptom, impact)
 }
 
 /** True if the problem is a failed test request that may have taken the same path as these clients. */
-function isOwnSymptom(problem: Problem, { pool, websites }: TrafficFinding, impact: Problem): boolean {
+function isTestOfSamePath(problem: Problem, { pool, websites }: TrafficFinding, impact: Problem): boolean {
   const { place, rule, values, about, services = new Set<Service>() } = problem
   if (place !== 'service' || !doClientsNotice(problem) || hasTrait(rule, 'of traffic')) return false
   if (hasTrait(values.reason ?? rule, 'certificate')) return false
@@ -98,7 +99,7 @@ function namesWebsite(problem: Problem, { pool, websites, impact }: TrafficFindi
   )
 }
 
-/** True if another server of the pool fails. Its clients leave at once, so this server only seems slow. */
+/** True if another server of the pool fails. Its clients leave at once, so the connections of this one only seem long. */
 function hasFailingSibling(problem: Problem, { source, siblings }: TrafficFinding): boolean {
   return (
     source === 'lifetimes' &&
@@ -110,10 +111,11 @@ function hasFailingSibling(problem: Problem, { source, siblings }: TrafficFindin
 /** True if a failed test request shows more than the traffic: it names a server, or a fault that the traffic does not show. */
 function showsMore(symptom: Problem, { impact, kind }: TrafficFinding): boolean {
   const { servers, clients, rule, values } = symptom
+  // `namesCause`: the server has explained the failure in its response.
   if (servers !== undefined || values.namesCause) return true
   const reason = values.reason ?? rule
   if (hasTrait(reason, 'wrong content')) return true
-  // For a website, many failures of real clients show how its servers fail.
+  // Far more failures than test requests could cause show more than the one request to a website.
   if (isOfWebsite(symptom) && kind === 'failed' && impact.failed > 3 * testRequestsPerRun) return false
   const isAll: boolean = isOutage(symptom) || clients === 'all fail'
   return isAll && (kind === 'slow' || shareOf(impact) >= nearlyAll || hasTrait(reason, 'no connection'))
@@ -123,7 +125,7 @@ function showsMore(symptom: Problem, { impact, kind }: TrafficFinding): boolean 
 function mayExplain(cause: Problem, finding: TrafficFinding, impact: Problem): boolean {
   const { tree, pool, outliers } = finding
   const { place, host, state, about, servers, services } = cause
-  // No health check watches a real server that keepalived.conf lacks.
+  // A stray real server (one that keepalived.conf lacks) claims no impact, but has no health check. So it explains an outlier.
   const mayAffect: boolean =
     doClientsNotice(cause) ||
     (cause.rule === 'real-server-stray' && outliers.some(({ server }) => server.isStray))
@@ -142,7 +144,7 @@ function mayExplain(cause: Problem, finding: TrafficFinding, impact: Problem): b
         other.servers.some(server => server.host === own && servers?.has(server.name)),
       ))
   if (servers !== undefined) return suspects.some(isNamed)
-  // A lost packet does not make a server respond with an error.
+  // Faults of IPVS and a split brain only lose packets. That cannot explain an error status.
   const isOfPackets: boolean = tree.balancer.proxy === undefined || cause.shows === 'sole owner'
   if (isOfPackets && finding.impact.failure?.kind === 'status') return false
   return outliers.length === 0 && (place === 'VIP' || host === tree.director)

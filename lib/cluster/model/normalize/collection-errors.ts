@@ -1,4 +1,7 @@
-/** Turns the collection errors of a snapshot into reports, which take the place of the results that the errors prevented. */
+/**
+ * Turns the collection errors of a snapshot into reports, so that the model treats them like the results of checks.
+ * A collection error is a failure of the monitoring itself, such as a silent agent or an outdated site file.
+ */
 
 import { parseEndpoint } from '@lvs/host/addresses'
 import { findNamed } from '@lvs/host/data'
@@ -83,8 +86,8 @@ function judgeCollectionError(collectionError: CollectionError, snapshot: Snapsh
 }
 
 /**
- * Reports a director that sends no description.
- * A copy of its file is enough for the other checks.
+ * Reports a director that has not sent its configuration (`silence` says why), unless another problem explains that.
+ * A copy of its file on the monitoring host is enough, except with --configuration.
  */
 function reportUndescribed(
   { host, isOld, usesSsh }: Of<'no description'>,
@@ -141,7 +144,7 @@ function reportPorts({ ports: [first = '', ...others], serving, lacking }: Of<'u
     about: { vips: vip === undefined ? [] : [vip] },
     values: { port, directors: serving.join(' ') },
     actions: [
-      // A notification drops a step with quotes, which a whole line of YAML would need.
+      // The step avoids a whole line of YAML, because a notification drops a step that contains quotes.
       fix(`${add} to services in the site file, with check: http or check: tcp`),
       orElse(fix('If clients do not use it, add it with check: none')),
     ],

@@ -19,8 +19,8 @@ type Content = ProblemData & Pick<Problem, 'rule' | 'variant' | 'state' | 'text'
 const maxPerHost: number = 200
 
 /**
- * Returns the problems that the single checks have reported.
- * What an agent finds about pools and tunnels only counts if it sends no facts about them.
+ * Returns the problems that the single checks have reported. It drops the findings of an agent about pools and tunnels if that
+ * agent has sent the facts too, because the cluster then judges these itself.
  */
 export function readFindings(snapshot: Snapshot, parts: ClusterParts): Problem[] {
   const withTree = new Set(listProxyTrees(parts).map(({ director }) => director))
@@ -35,7 +35,7 @@ export function readFindings(snapshot: Snapshot, parts: ClusterParts): Problem[]
 
 export function readSentProblem(sent: SentProblem, origin: Origin, parts: ClusterParts): Problem {
   const { rule, state, phrase: text = sent.text } = sent
-  // A cause can only name the reason of this rule as a variant.
+  // The reason becomes the variant, because a cause can only name its effects as `RULE:VARIANT`.
   const variant: string | undefined = rule === 'standby-unready' ? sent.values?.reason : sent.variant
   return locate({ rule, variant, state, text, ...readData(sent, origin.check) }, origin, parts)
 }
@@ -52,6 +52,7 @@ export function toProblem(
   return locate({ rule, variant, state, text, about, clients, values, actions }, { host, check }, parts)
 }
 
+/** Adds the place of a problem, the parts of the cluster that it is about, and the causal links of its rule. */
 function locate(content: Content, origin: Origin, parts: ClusterParts): Problem {
   const { host, check, peer } = origin
   const place: Place = findPlace(content, origin, parts)
@@ -75,8 +76,8 @@ function locate(content: Content, origin: Origin, parts: ClusterParts): Problem 
 }
 
 /**
- * True if the finding rests on an assumption: the check of a proxy assumes the interface on which clients arrive.
- * Only a missing route or a dead gateway is certain.
+ * True if a finding about the return path of a VIP owner rests on an assumption: its check can only guess the interface on which
+ * clients arrive. Only some cases of `no-route-back`, such as a missing route, are certain.
  */
 function assumesInterface({ rule, values: { role, cause, gateway } }: Content): boolean {
   if (role !== 'holder' || !hasTrait(rule, 'way back')) return false

@@ -1,6 +1,6 @@
 /**
- * Corrects which director owns a floating address. An agent takes its host for the owner of every address that it has.
- * That is wrong if all directors have the address, or none.
+ * Corrects which director owns a floating address (one that a script moves). An agent takes its host for the owner of every
+ * address that it has. That is wrong if the site file says that all directors have the address (`bound: all`), or none.
  */
 
 import type { HostView, LocalService } from '#wire/answer.ts'
@@ -13,7 +13,9 @@ export interface FloatingRole {
   readonly key: string
   readonly vip: string
   readonly port: number | undefined
+  /** True if this director is MASTER, so it gets the clients. */
   readonly isHeld: boolean
+  /** True if the address is on an interface. */
   readonly isBound: boolean
   /** The notify script of the instance, which may start the service only on the MASTER. */
   readonly script: string | undefined
@@ -44,6 +46,7 @@ export function listFloatingRoles({ layout, views }: Snapshot): FloatingRole[] {
   })
 }
 
+/** Corrects the services in the view of an agent. Only on a standby with a notify script is a closed port `not started`. */
 export function applyRoles(view: HostView, roles: readonly FloatingRole[]): HostView {
   const apply = (seen: LocalService): LocalService => {
     const role = roles.find(({ host, key }) => host === view.host && key === seen.key)

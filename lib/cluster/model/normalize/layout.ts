@@ -1,3 +1,5 @@
+/** Corrects the layout of a snapshot, which lists the configured directors, real servers, VIPs and services. */
+
 import { findNamed, groupAlike } from '@lvs/host/data'
 import { fix } from '@lvs/host/findings'
 import { findOwnServers } from '@lvs/host/keepalived-conf'
@@ -15,8 +17,8 @@ export function readLayout(snapshot: Snapshot): Layout {
 }
 
 /**
- * Adjusts the layout for directors that have themselves as a server.
- * Each director then has that address, and only the server of the VIP owner serves clients.
+ * Adjusts the layout if the keepalived.conf of each director names that director as the real server. A director without a
+ * description gets that address, and the service gets the servers of the VIP owner, because only they serve clients.
  */
 function readOwnServers({ layout, sources = [], views }: Snapshot): Pick<Layout, 'directors' | 'services'> {
   const found = findOwnServers(

@@ -36,7 +36,7 @@ function readSnapshot(taken: Snapshot, roles: readonly FloatingRole[]): Snapshot
   if (duplicate !== undefined)
     return makeFailedSnapshot(taken.layout.name, duplicate, taken.began, taken.ended)
   const answering = new Set(taken.views.map(({ host }) => host))
-  // Only ssh knows the aliases of its configuration.
+  // A name that does not resolve is no fault if its agent answers: it is an alias that only the ssh configuration knows.
   const isOfAlias = ({ host, observed }: Report): boolean =>
     answering.has(host) && observed?.isUnresolved === true
   const snapshot: Snapshot = {

@@ -1,6 +1,6 @@
 /**
- * Turns failed pings and silent agents into gaps if the monitoring host has no path to the network of the real servers.
- * That is no fault as long as the directors reach the network.
+ * Replaces failed pings and silent agents by a note "not checked" (a gap) if the monitoring host has no path to the network of
+ * the real servers. That is no fault as long as the directors reach the network.
  */
 
 import { familyOf, networkOf } from '@lvs/host/addresses'
@@ -120,18 +120,19 @@ function listUnreached(
   )
   const findNetwork = ({ addresses: [address = ''] }: ClusterRealServer) =>
     networkOf(address, usualPrefix[familyOf(address)])
-  // In a large cluster, only suspect servers are probed. Without NAT, their silence says nothing about their network.
+  // In a large cluster, only suspect servers are probed. Without NAT, their silence says nothing about their whole network.
   const tried = new Set(snapshot.reports.map(({ host }) => host))
-  const sampled = new Set(reach.realServers.filter(({ name }) => !tried.has(name)).map(findNetwork))
-  const witnesses = reach.realServers.filter(
-    server => asked.has(server.name) && (server.isBehindNat || !sampled.has(findNetwork(server))),
+  const partlyProbed = new Set(reach.realServers.filter(({ name }) => !tried.has(name)).map(findNetwork))
+  const pinged = reach.realServers.filter(
+    server => asked.has(server.name) && (server.isBehindNat || !partlyProbed.has(findNetwork(server))),
   )
   const reached: ReadonlySet<string> = listReached(reach, snapshot)
-  return groupAlike(witnesses, findNetwork).flatMap(servers => {
-    // With DR and TUN, a firewall that only drops ping stays a WARNING.
+  return groupAlike(pinged, findNetwork).flatMap(servers => {
+    // With DR and TUN, an agent that answers shows a path. A firewall that only drops ping then stays a WARNING.
     const isHeard = ({ name, agent, isBehindNat }: ClusterRealServer): boolean =>
       !silences.has(name) || (agent.or(false) && !isBehindNat)
     if (servers.some(isHeard)) return []
+    // `own-network` means that the monitoring host itself lacks a route, which is usual behind NAT.
     const isAlive = ({ name, agent, isBehindNat }: ClusterRealServer): boolean =>
       reached.has(name) ||
       agent.or(false) ||
@@ -151,7 +152,8 @@ function listReached({ directors, services, index }: Reachability, { reports }: 
   const used = services.flatMap(({ key, servers, answers }) => {
     const rows = tables.flatMap(table => table.get(key)?.servers ?? [])
     const inUse = new Set(rows.flatMap(([address, , , weight]) => (weight > 0 ? address : [])))
-    // keepalived may not have noticed a failure yet. But behind NAT, silence is the usual state.
+    // A server counts if it is in use, and the service works or the server passes a health check.
+    // While the service fails, a health check may lag behind, so it only counts with NAT, where unreachable servers are normal.
     return servers.flatMap(({ address, method, checks = [] }) =>
       (answers.or(false) && (inUse.has(address) || tables.length === 0)) ||
       (inUse.has(address) && checks.length > 0 && (method === 'NAT' || answers.or(true)))
@@ -205,6 +207,7 @@ function dropDirectRequests(report: Report, isUnreached: (address: string) => bo
   const problems = report.problems.flatMap((problem): SentProblem | [] => {
     const { rule, about: { realServers = [], ...about } = {}, values = {} } = problem
     if (realServers.length === 0 || !realServers.every(isUnreached)) return problem
+    // The failure through the VIP remains, but no longer blames these servers.
     if (rule === 'vip-failed') return { ...problem, variant: undefined, about }
     const isUnheard: boolean = values.isConnected !== true && hasTrait(values.reason, 'no reply')
     return problem.state === 'UNKNOWN' || (rule === 'realserver-failed' && isUnheard) ? [] : problem

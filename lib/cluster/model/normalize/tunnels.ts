@@ -38,6 +38,7 @@ export function isOfKnownTunnel(finding: Problem, tunnels: Tunnels): boolean {
   )
 }
 
+/** True if a finding is about a tunnel device, which is only needed for one type of tunnel. */
 export function dependsOnTunnelType(
   { rule, values }: Pick<Finding, 'rule' | 'values'>,
   devices: readonly TunnelDevice[],

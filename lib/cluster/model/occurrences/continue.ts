@@ -26,6 +26,10 @@ interface CurrentRun extends Facts {
   readonly grace: number
 }
 
+/**
+ * Returns the occurrences after this run. Each has the times of the run `before` it, of its `first` and `last` run, and, once it
+ * has ended, of the run `after` it. With `hasThisRun`, the snapshot contains the updated list already.
+ */
 export function continueOccurrences(snapshot: Snapshot, cluster: CurrentRun): Occurrence[] {
   const { occurrences, began, ended: now } = snapshot
   if (occurrences === undefined || occurrences.hasThisRun) return [...(occurrences?.list ?? [])]
@@ -35,11 +39,13 @@ export function continueOccurrences(snapshot: Snapshot, cluster: CurrentRun): Oc
   const known: Occurrence[] = list
     .filter(each => each.kind !== 'source' && each.kind !== 'alarm' && isKept(each))
     .map(each => {
+      // A run that has not queried the replicas does not end their occurrences.
       const isUnknown: boolean = each.kind === 'replica' && snapshot.replicas === undefined
       if (each.after !== undefined || isUnknown) return each
       return present.delete(identifyOccurrence(each)) ? { ...each, last: now } : { ...each, after: now }
     })
-  // A fault may show in another way from run to run. So a problem continues one of its family that has just ended.
+  // A fault may show in another way from run to run.
+  // So a new problem inherits the start of one that has just ended, if both affect clients or have the same rule (their family).
   const ended = new Map(
     known.filter(each => each.kind === 'problem' && each.after === now).map(each => [findFamily(each), each]),
   )
@@ -73,6 +79,7 @@ function withoutRepeats(all: readonly Occurrence[]): Occurrence[] {
   return [...all.filter(each => !isRepair(each)), ...newest]
 }
 
+/** Lists what this run has seen. An `unused page` fails for the test request although real clients are served. */
 function listSeen(snapshot: Snapshot, { problems, planned, findDirector }: CurrentRun): OccurrenceData[] {
   const replicas = (snapshot.replicas ?? []).filter(isWaitingReplica)
   return [
@@ -102,7 +109,7 @@ function continueAlarms(facts: Facts, evaluated: readonly Problem[]): Occurrence
   const findings: TrafficFinding[] = evaluated.flatMap(
     problem => (problem.place === 'service' && !isBrief(problem) && problem.traffic) || [],
   )
-  // Test requests show the end of an outage, so no real clients are needed for that.
+  // Failures that an outage explains open no alarm of their own, because test requests show the end of that outage.
   const isOfOutage = ({ services, pool, impact }: TrafficFinding): boolean =>
     outages.some(
       outage => isOutageOf(outage, services, pool) && (!outage.isOfPage || mayBeTestRequests(impact)),
@@ -128,6 +135,7 @@ function continueAlarms(facts: Facts, evaluated: readonly Problem[]): Occurrence
     ),
   )
   const hidden = new Set([...down, ...listUnseenServices(facts)])
+  // An alarm without a finding only ends if this run could judge one of its services.
   const isJudged = ({ alarm }: Occurrence): boolean =>
     alarm?.services.some(key => shown.has(key) && !hidden.has(key)) === true
   return [

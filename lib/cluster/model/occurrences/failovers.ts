@@ -18,6 +18,10 @@ const maxPauseMs: number = 15 * 60_000
 /** The precision of a time in a log, which only shows whole seconds. */
 const logPrecisionMs: number = 1_000
 
+/**
+ * Returns the records to save: the VIP owners and the checksums of the settings in this run (`last`), and the failovers.
+ * Predictions use a recorded failover as a proof that the next one works. It `isOpen` while its target keeps the VIPs.
+ */
 export function continueFailovers(snapshot: Snapshot, cluster: Cluster): Failovers | undefined {
   const { began, directors, vips } = cluster
   const saved: Failovers | undefined = snapshot.occurrences?.failovers
@@ -37,6 +41,7 @@ export function continueFailovers(snapshot: Snapshot, cluster: Cluster): Failove
   // Two runs may end in the wrong order.
   if (began < last.time) return saved
   const known: Failover[] = saved.list.map(each => updateFailover(correctEvent(each, cluster), cluster, true))
+  // While a VIP has no single owner, keep the old record for a while, so that a later run still sees the whole move.
   const isMoving: boolean = last.holders.some(holder => holder.vips.some(vip => !findVipOwner(vip, cluster)))
   if (isMoving && began - last.time < maxDelayMs) return { last, list: known }
   return { last: present, list: dropOutdated([...listNew(last, present, cluster), ...known]) }
@@ -47,6 +52,7 @@ function findVipOwner(vip: string, { findVip }: Cluster): string | undefined {
   return holders.length === 1 && instances.size > 0 ? holders[0] : undefined
 }
 
+/** Lists the failovers between two runs. Without a time in the log, a failover gets that of the earlier run. */
 function listNew(last: Failovers['last'], present: Failovers['last'], cluster: Cluster): Failover[] {
   return last.holders.flatMap(({ host: from, vips: before }) =>
     present.holders.flatMap(({ host: to, vips: after }): Failover | [] => {
@@ -67,12 +73,13 @@ function listNew(last: Failovers['last'], present: Failovers['last'], cluster: C
   )
 }
 
+/** Returns the trigger of a failover: `stop` of keepalived, `death` of the host, or its only failing tracker. */
 function findEvent(failover: Failover, cluster: Cluster): Failover['event'] {
   const director = cluster.findDirector(failover.from)
   if (director === undefined) return undefined
   const { keepalived, isUp, answersPing, isPlanned, name } = director
   if (!keepalived.or(true) || hasLoggedStop(failover, cluster)) return 'stop'
-  // Its agent and its adverts have ended together. That is enough if a busy monitoring host has no result of its ping.
+  // Its agent and its adverts have ended together. That suffices even if the ping has no result, as on a busy monitoring host.
   if (!isUp.or(answersPing.or(false))) return isPlanned ? 'stop' : 'death'
   const [only, other] = cluster.situation.directors.find(director => director.name === name)?.failing ?? []
   return only && !other ? keyOfTracker(only) : undefined
@@ -90,10 +97,10 @@ function correctEvent(failover: Failover, cluster: Cluster): Failover {
 
 function hasLoggedStop({ from, vips, time }: Failover, { findVip, began, ended }: Cluster): boolean {
   const { upsets: disruptions = [] } = findVip(vips[0]).instances.get(from)?.past ?? {}
-  // The agent has measured each age at some moment of this run.
-  const blur: number = ended - began + 5 * logPrecisionMs
+  // `seconds` is an age that the agent has measured at some moment of this run.
+  const toleranceMs: number = ended - began + 5 * logPrecisionMs
   return disruptions.some(
-    ({ kind, seconds }) => kind === 'stop' && Math.abs(ended - seconds * 1000 - time) < blur,
+    ({ kind, seconds }) => kind === 'stop' && Math.abs(ended - seconds * 1000 - time) < toleranceMs,
   )
 }
 
@@ -128,7 +135,9 @@ function updateFailover(failover: Failover, cluster: Cluster, isSettled: boolean
     ...failover,
     served: [...new Set([...failover.served, ...answered]).difference(failed)],
     failed: [...failed],
-    hosts: failover.hosts.map(host => (isInTime && host.host === to ? markDormant(host, cluster) : host)),
+    hosts: failover.hosts.map(host =>
+      isInTime && host.host === to ? dropUnwatchedSums(host, cluster) : host,
+    ),
   }
 }
 
@@ -136,13 +145,13 @@ function updateFailover(failover: Failover, cluster: Cluster, isSettled: boolean
 const watched: RegExp = /^\/etc\/(?:keepalived|haproxy|nginx)\/|^\/usr\/share\/nginx\//
 
 /**
- * Drops the checksums of a director that only loads an unwatched file as MASTER, because a change to that file would go
- * unnoticed.
+ * Drops the checksums of a director that has loaded a file on becoming MASTER which its agent does not watch on a standby.
+ * A later change of that file would go unnoticed, so this failover proves nothing. A section without a sum is unreadable.
  */
-function markDormant(sums: HostSums, { settings }: Cluster): HostSums {
+function dropUnwatchedSums(sums: HostSums, { settings }: Cluster): HostSums {
   const isUnwatched = ({ file, block = [] }: Setting): boolean =>
     (file !== undefined && !watched.test(file)) || block.some(isUnwatched)
-  const dormant = settings
+  const unwatchedSection = settings
     .of(sums.host)
     .sections.find(
       section =>
@@ -151,7 +160,7 @@ function markDormant(sums: HostSums, { settings }: Cluster): HostSums {
           sums.sections.find(({ name }) => name === section.name)?.sum &&
         (settings.read(section)?.some(isUnwatched) ?? true),
     )
-  return dormant ? { ...sums, sections: [{ name: dormant.name }] } : sums
+  return unwatchedSection ? { ...sums, sections: [{ name: unwatchedSection.name }] } : sums
 }
 
 /**

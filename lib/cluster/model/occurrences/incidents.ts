@@ -1,6 +1,7 @@
 /**
- * Tracks when problems began and ended.
- * Notifications need that for their grace period, and to distinguish an incident from its traces in the log.
+ * Identifies problems across runs, and decides from their saved times whether a notification may wait. An occurrence has the
+ * times of the run `before` it, of its `first` and `last` run, and of the run `after` it. `grace` is the seconds that a lost
+ * server may be away without a notification. `hasNoStore`: nothing can be saved, so nothing may wait.
  */
 
 import { checksum } from '@lvs/host/data'
@@ -22,7 +23,7 @@ interface OccurrenceHistory {
  */
 export const gracePeriods: number = 3
 
-/** True if a problem only shows that something has happened, not that it lasts. */
+/** True for a problem that is only the trace of a past event in a log. `values.lasts` is set if it still applies. */
 export function isTrace({ rule, values }: Problem): boolean {
   return hasTrait(rule, 'past event') && values.lasts === undefined
 }
@@ -32,6 +33,7 @@ export function isTrace({ rule, values }: Problem): boolean {
  * The fault belongs to them, whichever check notices it first.
  */
 export function listLostServers({ rule, host, place, shows, servers, values }: Problem): string[] {
+  // `weightless` counts the real servers with weight 0.
   const isDrained: boolean = rule === 'weight-differs' && Number(values.weightless) > 0
   if (servers !== undefined && (isDrained || shows === 'member' || shows === 'program')) return [...servers]
   return place === 'real server' && hasTrait(rule, 'absence') ? [host] : []
@@ -46,6 +48,7 @@ export function listPausedReplicas({ host, servers, values }: Problem): string[]
   return servers?.size ? [...servers] : [host]
 }
 
+/** Returns what to record for a problem: its lost servers, the absence of its director, or a fault of a director or a service. */
 export function listIncidents(problem: Problem): OccurrenceData[] {
   const { rule, host, place, state } = problem
   const lost: string[] = [...listLostServers(problem), ...listPausedReplicas(problem)]
@@ -55,7 +58,10 @@ export function listIncidents(problem: Problem): OccurrenceData[] {
   return place === 'director' || place === 'service' ? [{ kind: 'fault', subject: `${host} ${rule}` }] : []
 }
 
-/** Returns the key of a problem: its family, and a checksum that distinguishes it from the others. */
+/**
+ * Returns the key of a problem: its family, and a checksum of its subjects.
+ * The family is `impact` for all problems that affect clients, and otherwise the rule.
+ */
 export function identifyProblem(problem: Problem): string {
   const { rule, host, about } = problem
   const subjects: string = `${rule} ${host} ${Object.values(about).flat().filter(Boolean).sort().slice(0, 20)}`
@@ -81,6 +87,7 @@ export function isInGrace(
   const own: Occurrence[] = occurrences.filter(
     ({ kind, subject }) => kind === 'lost server' && subject === server,
   )
+  // An outage has ended at some time between its last run and the next one, so it counts up to the middle.
   const lostMs: number = sumBy(own, ({ first, last, after = last }) =>
     Math.max(0, (last + after) / 2 - Math.max(first, oldest)),
   )
@@ -104,6 +111,8 @@ export function isExplained(
     // A problem that only one run has seen has triggered no notification.
     const isNotified: boolean = (kind === 'fault' || kind === 'absence') && first !== last
     if (!isNotified && kind !== 'downtime') return false
+    // A downtime or an absence of this director explains all its events meanwhile.
+    // Anything else only explains the events at its start and its end.
     if (subject === host) return isBetween(before, after ?? last)
     return isBetween(before, first) || (after !== undefined && isBetween(last, after))
   })

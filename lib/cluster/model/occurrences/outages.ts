@@ -25,6 +25,10 @@ export function isOutageOf(
   return services.includes(outage.subject) && (pool === undefined || (outage.pool ?? pool.name) === pool.name)
 }
 
+/**
+ * Lists the outages of this run: a service whose test requests all fail, a page with a fresh 5xx at the VIP (`isOfPage`), and an
+ * empty pool that has had clients.
+ */
 export function listPresentOutages({ reports, views, websites, began }: Snapshot): OccurrenceData[] {
   const ofRequests = reports.flatMap(({ check, problems }) =>
     problems.flatMap(({ clients, about }) =>

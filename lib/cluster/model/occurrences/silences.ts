@@ -13,13 +13,14 @@ import type { Fault } from '../fault.ts'
 import { isBrief, type Problem } from '../problem.ts'
 
 /**
- * Returns an open alarm for each silence. An outage of a service with regular clients opens one too.
- * Only real clients end it, so test requests alone cause no RECOVERY.
+ * Returns an open alarm for each silence: a service whose clients have vanished.
+ * An outage of a service with regular clients opens one too. Only real clients end it, so test requests alone cause no RECOVERY.
+ * `usual` and `remaining` are the rates before and during the silence, and `outageEnd` is the last run that has seen the outage.
  */
 export function continueSilences({ evidence, snapshot }: Facts, faults: readonly Fault[]): Occurrence[] {
   const { ended: now } = snapshot
   const silences = new Map(evidence.silences.map(silence => [silence.service, silence]))
-  // The outage has lowered the rate of this run, so that only counts without an earlier one.
+  // The saved rates override those of this run, which the outage has lowered.
   const rates = new Map([
     ...evidence.rates.map(rate => [rate.service, rate] as const),
     ...loadClientRates(snapshot),
@@ -28,7 +29,8 @@ export function continueSilences({ evidence, snapshot }: Facts, faults: readonly
   for (const { target: service, problem } of impacts) {
     if (typeof service === 'string' || !needsClients(problem)) continue
     const known: ClientSilence | undefined = silences.get(service)
-    // An older silence without a suspect is not one of this outage.
+    // Continue a silence that this run has found, or that has a known cause.
+    // An older unexplained one has nothing to do with this outage.
     const open: ClientSilence | undefined = known && (known.isNew || isExplained(known)) ? known : undefined
     const rate: ClientRate | undefined = rates.get(service.key)
     const { steady: usual = 0, unit = 'request' } = rate ?? {}
@@ -56,8 +58,9 @@ export function continueSilences({ evidence, snapshot }: Facts, faults: readonly
 }
 
 /**
- * True for an outage of a whole service, and for failures whose traces vanish once the clients give up.
- * A failed test request of a hashing service counts too: when an outage begins, the last minute still shows served clients.
+ * True if only real clients can show the end of this problem: an outage of a whole service, or failures in a source without a
+ * history (`hasPast`), which vanish once the clients give up. A failed test request that only reaches one real server counts too,
+ * because at the start of an outage the last minute still shows served clients.
  */
 function needsClients({ clients, about, traffic, isOfOneServer }: Problem): boolean {
   return traffic ? !traffic.hasPast : (clients === 'all fail' || isOfOneServer === true) && !about.websites

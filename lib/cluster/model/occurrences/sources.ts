@@ -28,15 +28,15 @@ export interface FailingSource {
 }
 
 /**
- * Returns the sources that worked earlier and fail in this run.
- * A monitoring service only trusts its own occurrences, because a person may have more permissions.
- * A person also sees what a service has lost.
+ * Returns the sources that worked earlier and fail in this run. Each `observer` (a monitoring service or a person) has its own
+ * records, because a person may have more permissions. A person also sees the sources that a service has lost.
  */
 export function listFailingSources(facts: Facts): FailingSource[] {
   const { snapshot, evidence, findings, planned } = facts
   const { occurrences, observer, ended } = snapshot
   const reported = new Map(evidence.sources.map(source => [identifySource(source), source]))
   const reporting = new Set(evidence.sources.flatMap(source => (source.hasOwnAlarm ? [] : source.host)))
+  // `door-failed` reports the failure of the privileged helper, which explains the lost sources of its host.
   const withoutHelper: string[] = findings.flatMap(({ rule, host }) => (rule === 'door-failed' ? host : []))
   const isBorrowed = (each: Occurrence): boolean =>
     !isService(observer) && isService(each.observer) && each.after !== undefined
@@ -48,6 +48,7 @@ export function listFailingSources(facts: Facts): FailingSource[] {
       reported.get(identify(earlier)) ??
       findSuccessor(earlier, facts) ??
       (reporting.has(host) ? assumeStillLost(earlier) : undefined)
+    // A partly readable source only counts as failing if an alarm was based on it. `alarms` has the services of that alarm.
     if (source === undefined || (source.isReadable && !(source.isPartial && alarms))) return []
     const isExcused: boolean =
       source.hasOwnAlarm === true || planned.includes(host) || withoutHelper.includes(host)
@@ -80,7 +81,7 @@ function findSuccessor(
   return blind && { ...blind, name, isReadable: false }
 }
 
-/** Keeps a silent log lost while there are no requests. A night without visitors must not end the alarm about it. */
+/** Keeps a log lost whose failure only shows while requests arrive. A night without visitors must not end the alarm about it. */
 function assumeStillLost({
   host = '',
   subject,
@@ -119,6 +120,7 @@ export function continueSources(facts: Facts, faults: readonly Fault[]): Occurre
     const alarms: string[] | undefined =
       services.size === 0 ? undefined : [...services].slice(0, maxAlarms).map(service => service.key)
     const { first = now } = own.get(key) ?? {}
+    // A rule reports the loss of such a source, such as an agent. It only needs a record while an alarm is based on it.
     if (source.hasOwnAlarm && alarms === undefined) own.delete(key)
     else
       own.set(key, {
@@ -131,13 +133,14 @@ export function continueSources(facts: Facts, faults: readonly Fault[]): Occurre
         alarms,
       })
   }
-  // If the list gets too long, the occurrences of the services stay.
+  // The records of monitoring services come first, because the caller cuts a list that is too long.
   return [
     ...own.values(),
     ...others.filter(other => isKept(other) || (isService(other.observer) && other.after !== undefined)),
   ].toSorted(orderBy(({ observer }) => !isService(observer)))
 }
 
+/** The most services that are saved with one source. */
 const maxAlarms: number = 20
 
 /** True if the check needs this source to see this problem. Test requests need no source. */
@@ -153,7 +156,7 @@ function restsOn({ host, traffic }: Problem, source: HostSource): boolean {
   return servers.some(server => server.host === source.host)
 }
 
-/** Returns the kinds of traffic that a source shows. All kinds need the other sources, such as the agent. */
+/** Returns the kinds of traffic that a source shows, by its name. Undefined for one that all kinds need, such as the agent. */
 function listShown({ name }: HostSource): readonly TrafficSource[] | undefined {
   if (/^the (?:access )?log /.test(name)) return ['log']
   if (name.startsWith('the statistics ')) return ['counters']

@@ -8,7 +8,10 @@ export function identifySetting({ section, within, name }: SectionDifference): s
   return [section, ...within, name].join('\n')
 }
 
-/** Returns the net changes of one host. Two changes of a value become one, and a change that was undone disappears. */
+/**
+ * Returns the net changes of one host. Two changes of a value become one, and a change that was undone disappears.
+ * `before` is undefined for an added setting, and `after` for a removed one.
+ */
 export function sumChanges(oldestFirst: readonly SettingChange[]): SettingChange[] {
   const remaining = new Set<SettingChange>()
   /** The remaining changes, by the value that each has set or removed. */
@@ -17,7 +20,7 @@ export function sumChanges(oldestFirst: readonly SettingChange[]): SettingChange
     const find = (value: string | undefined, absent: string | undefined): SettingChange[] =>
       open.getOrInsert(`${identifySetting(change)}\n${value === undefined ? `-${absent}` : `+${value}`}`, [])
     const candidates: SettingChange[] = find(change.before, change.after)
-    // Within one snapshot, two settings with the same name may exchange their values.
+    // Only join with a change of an earlier snapshot: within one, two settings with the same name may exchange their values.
     const earlier = Number(candidates.at(-1)?.until) < change.until ? candidates.pop() : undefined
     const sum: SettingChange =
       earlier === undefined ? change : { ...change, before: earlier.before, from: earlier.from }

@@ -1,4 +1,7 @@
-/** Computes checksums of the settings of each host. A reboot, a restart, a health check or a new comment changes none of them. */
+/**
+ * Computes checksums of the settings of each host, which are saved with a failover to show later whether it still proves
+ * anything. A reboot, a restart, a health check or a new comment changes none. Saved sums need the algorithm to stay the same.
+ */
 
 import { healthCheckedSettings } from '@lvs/balancers/ipvs'
 import { hasNamed, type Setting, type SettingKind } from '@lvs/host/data'
@@ -11,7 +14,7 @@ import type { Snapshot } from '#wire/snapshot.ts'
 /** The settings that the checksums leave out. The first four follow the free memory at boot. Only root can read the last ones. */
 const unsteady: RegExp = /^max (?:processes|pending signals|locked memory)$|\.sync_qlen_max$|\.bpf_jit_/
 
-/** Returns the checksums of each host that has sent its settings. */
+/** Returns the checksums of each host that has sent its settings. While `packed` is the same, it reuses the saved sums. */
 export function checksumHosts({ views, occurrences, layout }: Snapshot): HostSums[] {
   const known = new Map(occurrences?.failovers?.last.hosts.map(host => [host.host, host]))
   const unpacker = new Unpacker()
@@ -31,7 +34,7 @@ export function checksumHosts({ views, occurrences, layout }: Snapshot): HostSum
       ...(each.kind === 'keepalived' ? [{ name: 'scripts and their files', sum: each.scripts }] : []),
     ])
     if (hasNamed(layout.directors, host)) return { host, packed, sections }
-    // Each snapshot carries these sums, and a cluster may have many real servers.
+    // A real server gets one sum for all sections, because each snapshot carries these sums. Undefined means unreadable.
     const unread = sections.find(({ sum }) => sum === undefined)
     return {
       host,
@@ -41,7 +44,10 @@ export function checksumHosts({ views, occurrences, layout }: Snapshot): HostSum
   })
 }
 
-/** Returns the checksum of a section. It covers the pending settings too, because a notify script may load them. */
+/**
+ * Returns the checksum of a section; undefined if it is unreadable.
+ * It covers the settings in use, and the `pending` ones on disk, because a notify script may load them.
+ */
 export function checksumSection(
   { kind, used, pending = used }: SettingsSection,
   unpacker: Unpacker,
@@ -51,6 +57,10 @@ export function checksumSection(
   return both.includes(undefined) ? undefined : sumUp(both.map(each => checksumBlock(each ?? [], kind)))
 }
 
+/**
+ * In a configuration file, every line and its order count. In the state of the kernel, the values that each host has for itself
+ * (`isOwn`) do not, and the order only does among `isOrdered` settings of one name, such as firewall rules.
+ */
 function checksumBlock(settings: readonly Setting[], kind: SettingKind): number {
   const isFile: boolean = kind === 'keepalived' || kind === 'proxy'
   const rows = settings.flatMap(({ name, value, block = [], isOwn, isOrdered }) => {
@@ -61,7 +71,7 @@ function checksumBlock(settings: readonly Setting[], kind: SettingKind): number 
   const lines: string[] = rows
     .sort((one, other) => Number(one.rank > other.rank) - Number(one.rank < other.rank))
     .map(({ text }) => text)
-  // Of the real servers in a table, only their forwarding methods remain. A notify script may add its rule once more.
+  // Duplicates do not count: real servers are reduced to their forwarding method, and a notify script may add a rule twice.
   return sumUp(isFile ? lines : uniq(lines))
 }
 

@@ -6,8 +6,8 @@ import { namesOf } from '@lvs/host/data'
 import type { SectionDifference } from '#wire/settings/pack.ts'
 
 /**
- * Drops derived values from the differences of two hosts, or of one host between two snapshots.
- * Unless `areTwoHosts` is true, the amount of memory can only differ after a boot.
+ * Drops derived values from the differences of two hosts, or of one host between two snapshots. Values that follow the hardware
+ * are only dropped for two hosts, or after a boot, which shows as a change in the section `kernel`.
  */
 export function withoutDerived<Own extends SectionDifference>(
   all: readonly Own[],
@@ -19,6 +19,7 @@ export function withoutDerived<Own extends SectionDifference>(
   const hasOtherPorts: boolean = all.some(({ kind, name }) =>
     kind === 'program' ? name === 'state' : kind === 'proxy' && /^(?:bind|listen|frontend)$/.test(name),
   )
+  // The interfaces that have gone up or down.
   const toggled = new Set(
     all.flatMap(({ kind, name, within }) => (kind === 'link' && name === 'state' ? within : [])),
   )
@@ -32,13 +33,14 @@ export function withoutDerived<Own extends SectionDifference>(
   )
   const isDerived = (difference: Own): boolean => {
     const { kind, name, within, before, after } = difference
+    // Returns the word after `word` in the value, such as `eth0` for `dev`.
     const readAfter = (word: string): string =>
       ` ${before ?? after}`.split(` ${word} `)[1]?.split(' ')[0] ?? ''
     if (kind === 'listener') return hasOtherPorts
     if (kind === 'address') return !after && (toggled.has(readAfter('on')) || vips.has(before?.split('/')[0]))
     // A link takes its routes with it, and each address has a route to its network.
     if (kind === 'route') return (!after && toggled.has(readAfter('dev'))) || addresses.has(readAfter('src'))
-    // HAProxy adds up maxconn, its ports, its threads and its health checks.
+    // HAProxy computes its limit from maxconn, its ports, its threads and its health checks, so it varies by a few percent.
     if (name === 'max open files' && within[0]?.startsWith('HAProxy')) {
       const ratio: number = Number(after) / Number(before)
       return (
@@ -57,6 +59,7 @@ export function withoutDerived<Own extends SectionDifference>(
   return all.filter(own => !isDerived(own) && !(areTwoHosts && isBridgeOfDocker(own)))
 }
 
+/** The sysctls and process limits that the kernel sizes by the memory or the processors. */
 const ofHardware: RegExp =
   /_mem$|\.tcp_max_(?:syn_backlog|tw_buckets|orphans)$|hash_entries$|sync_qlen_max$|conntrack_(?:buckets|expect_max)$|sctp_[rw]mem$|_cpulist$|cpu_bitmap$|rps_default_mask$|^max (?:processes|pending signals|locked memory)$/
 
@@ -64,8 +67,8 @@ const ofHardware: RegExp =
 const maxDefaultConntrack: number = 262_144
 
 /**
- * True if the kernel derives this value from the hardware.
- * Operators often tune nf_conntrack_max, tcp_rmem and tcp_wmem, and may forget one host, so these must look like defaults.
+ * True if the kernel derives this value from the hardware. Operators often tune nf_conntrack_max, tcp_rmem and tcp_wmem, and may
+ * forget one host. So these only count as derived if they look like defaults: a round number was probably set by hand.
  */
 function followsHardware(
   { name, before = '', after = '' }: SectionDifference,

@@ -16,7 +16,7 @@ export function isOfRouting({ kind, name }: SectionDifference): boolean {
   return kind === 'name' || (kind === 'proxy' && keywords.test(name))
 }
 
-/** True if a change of the firewall only logs, or lets more packets pass. */
+/** True if a firewall change cannot block anything: it removes a DROP or REJECT, adds an ACCEPT or RETURN, or only logs. */
 export function allowsMore({ kind, name, before, after }: SectionDifference): boolean {
   if (kind !== 'filter' || name.startsWith('position of ') || (before && after)) return false
   const rule: string = after ?? before ?? ''

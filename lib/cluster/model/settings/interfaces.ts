@@ -28,7 +28,7 @@ export function pairInterfaces(first: Interfaces, second: Interfaces): Map<strin
   for (const [network, name] of mapNetworks(first)) join(name, byNetwork.get(network))
   for (const name of own) join(name, name)
   if (own.size === others.size) for (const name of own) join(name, others.values().next().value)
-  // A common file may have a rule for each of both names.
+  // Map the other way too, because a file that both hosts share may have a rule for each of the two names.
   for (const [name, other] of [...pairs]) if (!pairs.has(other)) pairs.set(other, name)
   return pairs
 }

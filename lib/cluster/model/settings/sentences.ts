@@ -30,7 +30,10 @@ export function describeSpan({ from, until }: Pick<SettingChange, 'from' | 'unti
   return `between ${formatTime(from, now).slice(0, end)} and ${formatTime(until, from).slice(0, end)}`
 }
 
-/** Describes an edit: `lb_kind of 192.0.2.10:80 from DR to NAT (keepalived.conf:31, reloaded at 03:11:40)`. */
+/**
+ * Describes an edit: `lb_kind of 192.0.2.10:80 from DR to NAT (keepalived.conf:31, reloaded at 03:11:40)`. Two values may print
+ * the same, because their hidden or secret part only appears as a checksum. `within` has the enclosing blocks.
+ */
 export function describeEdit(change: SectionDifference & Pick<SettingChange, 'loaded'>, now: number): string {
   const { name, within, loaded } = change
   const [before, after] = [change.before, change.after].map(each => formatValue(each, now))
@@ -90,7 +93,7 @@ export function findChain({ kind, name, before, after }: SectionDifference): str
 
 function nameSetting(difference: SectionDifference, value: string = ''): string {
   const { name, within } = difference
-  // iptables adds its default to each such rule.
+  // iptables appends this default to each REJECT rule, so it is omitted.
   if (findChain(difference))
     return `the rule "${value.replace(/ --reject-with icmp6?-port-unreachable/, '')}"`
   const own: string = value === '' || value === omission ? name : `${name} ${value}`
@@ -118,7 +121,7 @@ export function writeTime(time: number | undefined): string | undefined {
   return time === undefined ? undefined : new Date(time).toISOString()
 }
 
-/** The name of a section of settings in the output. One stored name, which is also an id, is not the usual term. */
+/** Returns the name of a section of settings for the output. The stored name `packet filter` is an id, and cannot change. */
 export function formatSection(name: string): string {
   return name === 'packet filter' ? 'firewall' : name
 }

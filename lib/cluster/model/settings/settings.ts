@@ -1,6 +1,7 @@
 /**
  * Gives access to the settings of all hosts in a snapshot, and compares them between hosts or over time.
- * A section is only unpacked when it is needed.
+ * A section has the settings from one source, such as the routes, as a packed text (`used`).
+ * It is only unpacked when it is needed. A journal is the saved list of the changes of one host.
  */
 
 import { isInSubnet } from '@lvs/host/addresses'
@@ -52,10 +53,12 @@ export interface SettingsJournal {
   readonly all: readonly SettingChange[]
 }
 
+/** The kinds of sections that contain interface names. These are mapped before two hosts are compared. */
 const withInterfaces: readonly SettingKind[] = ['keepalived', 'filter', 'link', 'address', 'route', 'sysctl']
 
 const maxSubnets: number = 50
 
+/** The last snapshot in which a problem was absent. */
 export interface GoodSnapshot {
   readonly time: number
   /** The directors that had a VIP. */
@@ -163,6 +166,7 @@ export class ClusterSettings {
       hosts && this.#workLeft > 0
         ? pairInterfaces(this.#readInterfaces(before), this.#readInterfaces(after))
         : new Map<string, string>()
+    // Renaming the second host to its own names removes the same checksums as on the first.
     const keptNames = new Map(names.values().map(name => [name, name]))
     const kinds = new Map([...before.sections, ...after.sections].map(({ name, kind }) => [name, kind]))
     const all = [...kinds].map(([section, kind]): SettingsComparison => {
@@ -242,6 +246,7 @@ export class ClusterSettings {
     return { links: read('link'), addresses: read('address') }
   }
 
+  /** Returns the names and addresses of a host. It is no difference if two hosts each have their own in the same place. */
   #identify({ host, sections }: HostSections): Set<string> {
     const { index } = this.#parts
     const addresses = this.read(sections.find(({ kind }) => kind === 'address')) ?? []
@@ -266,7 +271,8 @@ export class ClusterSettings {
       ...vips.flatMap(vip => vip.floating?.address ?? []),
     ])
     const followsVip = (difference: SectionDifference): boolean =>
-      findDirector(host) !== undefined && listNeeded(difference).some(address => moving.has(address))
+      findDirector(host) !== undefined &&
+      listRequiredAddresses(difference).some(address => moving.has(address))
     const names = new Set(namesOf(all))
     const followsSwitch = ({ name }: SectionDifference): boolean =>
       switches.some(([main, others]) => name !== main && names.has(main) && others.test(name))
@@ -300,7 +306,7 @@ export class ClusterSettings {
 }
 
 /** Returns the addresses of the host without which a setting would not exist. */
-function listNeeded({ kind, name, before = '', after = '' }: SectionDifference): string[] {
+function listRequiredAddresses({ kind, name, before = '', after = '' }: SectionDifference): string[] {
   const both: string = `${before} ${after}`
   if (kind === 'listener' || (kind === 'address' && !/ on lo\b/.test(both)))
     return both.match(wordOfSetting) ?? []
@@ -311,12 +317,14 @@ function listNeeded({ kind, name, before = '', after = '' }: SectionDifference):
   return [...own, ...(both.match(/(?<= src )\S+/g) ?? [])]
 }
 
+/** Global sysctls, each with the sysctls that the kernel changes along with it. */
 const switches: readonly (readonly [main: string, others: RegExp])[] = [
   ['net.ipv4.ip_forward', /^net\.ipv4\.conf\.(?:.*\.forwarding|all\.accept_redirects)$/],
   ['net.ipv6.conf.all.forwarding', /^net\.ipv6\.conf\..*\.forwarding$/],
   ['net.ipv6.conf.all.disable_ipv6', /\.disable_ipv6$/],
 ]
 
+/** Estimates the cost of comparing settings: 1 for each setting, and 1 for each 100 characters. */
 function measureWork(all: readonly Setting[]): number {
   return all.reduce(
     (sum, { name, value, block = [] }) => sum + 1 + (name.length + value.length) / 100 + measureWork(block),

@@ -10,8 +10,8 @@ import type { SettingsSection } from '#wire/settings/schema.ts'
 const prefix: string = 'process of '
 
 /**
- * Returns the programs that have stopped since the last snapshot, and those that have come back.
- * `others` are the other differences of this snapshot.
+ * Returns the programs that have stopped since the last snapshot, and those that have come back. `old` are the saved sections,
+ * each with the time at which it was last `seen`. `others` are the other differences of this snapshot.
  */
 export function listStops(
   old: readonly SettingsSection[],
@@ -20,10 +20,11 @@ export function listStops(
   readJournal: () => readonly SettingChange[],
 ): SectionDifference[] {
   const lastSnapshot: number = Math.max(...old.map(({ seen = 0 }) => seen))
-  // A user with fewer rights may not see the process either.
+  // A stop only counts if a listener is gone too, because a user with fewer rights may just not see the process.
   const hasLostPort: boolean = others.some(({ kind, after }) => kind === 'listener' && after === undefined)
   return old.flatMap(({ name: section, seen }): SectionDifference | [] => {
     const isRunning: boolean = hasNamed(present, section)
+    // Skip a program whose state is the same as in the last snapshot.
     if (!section.startsWith(prefix) || isRunning === (seen === lastSnapshot)) return []
     const setting = {
       section,

@@ -12,7 +12,10 @@ import { allowsMore, isOfNetwork, isOfRouting } from '../settings/effect.ts'
 
 /** The most that any output may say while no alert is about clients. */
 export interface HealthClaim {
-  /** How much the evidence proves, from least to most. */
+  /**
+   * How much the evidence proves, from least to most: nothing, test requests connect, test requests get the right response (`own
+   * requests`), or real clients of all services do (`served`).
+   */
   readonly strength: 'not tested' | 'connections' | 'own requests' | 'served'
   /** True if something speaks against the OK result, or a part is not tested. */
   readonly isQualified: boolean
@@ -35,6 +38,7 @@ export function findClaim(cluster: Cluster, untested: readonly ClientTarget[] = 
   const uncheckedWebsites: string[] = [...evidence.websites].flatMap(([name, entries]) =>
     isUnchecked(entries) && !inDowntime.includes(name) ? name : [],
   )
+  // `brief` has the failures of clients that are too new for a notification.
   const hasDoubt: boolean = brief !== undefined || ofServices.some(isSuspicious)
   const findStrength = (): HealthClaim['strength'] => {
     if (listTestedServices(cluster).length === 0) return 'not tested'
@@ -63,6 +67,7 @@ function mayHideClients({ problems, directors, settings, ended }: Cluster): bool
   )
 }
 
+/** True if a source shows that requests through the VIP work at this layer. `our request` is a test request. */
 function shows(
   entries: readonly EvidenceEntry[],
   source: EvidenceEntry['source'],
@@ -84,6 +89,7 @@ function showsAllClients(entries: readonly EvidenceEntry[]): boolean {
   )
 }
 
+/** True for a service whose proxy answers all requests itself, such as port 80 with redirects to HTTPS. */
 export function onlyRedirects({ websites, pools }: Service): boolean {
   return websites.length > 0 && pools.length === 0
 }
@@ -98,6 +104,7 @@ function isUnchecked(entries: readonly EvidenceEntry[]): boolean {
   return entries.some(isMissing) && !shows(entries, 'real clients', 'answer')
 }
 
+/** Lists what is down in a scheduled downtime on the director with the clients (`isHeld`). */
 function listInDowntime({ problems }: Cluster): string[] {
   const names = problems.flatMap(({ about, values }) =>
     values.downtime !== undefined && values.isHeld ? (about.websites ?? `the pool ${values.pool}`) : [],

@@ -32,6 +32,10 @@ export interface EvidenceComparison {
   readonly witness?: Witness | undefined
 }
 
+/**
+ * `basis` is how the problem knows about its impact: `observed`, `inferred` from a setting, a `risk` for later, or `lint`.
+ * A problem at the place `service` is a failed request itself, so only served clients can contradict it.
+ */
 export function compareWithEvidence(
   problem: Problem,
   basis: EvidenceBasis,
@@ -68,6 +72,7 @@ function hasClaim(
   return values.role === 'standby' || !hasLoadedFile(findDirector(host))
 }
 
+/** Compares a problem of a host or a VIP with the best evidence for each service or VIP that it concerns. */
 function compareClaim(problem: Problem, basis: EvidenceBasis, facts: Facts): EvidenceComparison {
   const all: readonly ClientTarget[] = listClaimed(problem, facts)
   const entries = new Map(all.map(target => [target, findDecisive(target, problem, facts)]))
@@ -75,7 +80,7 @@ function compareClaim(problem: Problem, basis: EvidenceBasis, facts: Facts): Evi
   const against: EvidenceEntry | undefined = entries.get(works[0] ?? '')
   if (isDisprovedOnStandby(problem, facts)) return { support: 'disproves', targets: all, against }
   if (isBypassed(problem, all, facts)) return { support: 'bypassed', targets: all }
-  // Only test requests and pings can confirm an assumption.
+  // A problem that rests on an assumption needs a failure to confirm it. Without any test request, it cannot get one.
   if (
     problem.isAssumed &&
     fails.length === 0 &&
@@ -113,13 +118,18 @@ function rateAnswers(problem: Problem, basis: EvidenceBasis, facts: Facts): Evid
   const { rule, check, state, clients, values, isAssumed } = problem
   if (state === 'UNKNOWN' || basis === 'observed') return 'none'
   if (check === 'check_keepalived_config') return rateMistake(problem, basis, facts)
+  // The VIP owner has found no socket, but the service responds.
   if (values.role === 'holder' && hasTrait(rule, 'no socket')) return 'disproves'
   if (isAssumed) return 'contradicts'
-  // The monitoring host often needs no router, but the clients do.
+  // A working test request says nothing about a broken return path: the monitoring host often needs no router, but clients do.
   if (hasTrait(rule, 'way back')) return 'none'
   return clients === 'all fail' && isOnPath(problem, facts) ? 'contradicts' : 'none'
 }
 
+/**
+ * Decides what working services mean for a mistake in keepalived.conf.
+ * They say nothing about a mistake that only matters at the next start, or about a difference from another director (`peer`).
+ */
 function rateMistake(problem: Problem, basis: EvidenceBasis, facts: Facts): EvidenceSupport {
   const { host, check, rule, state, variant, peer } = problem
   if (variant === nextStart || peer !== undefined) return 'none'
@@ -162,7 +172,7 @@ function findDecisive(target: ClientTarget, problem: Problem, facts: Facts): Evi
   if (typeof target === 'string') return findForVip(target, problem, facts)
   const { evidence } = facts
   const known: EvidenceEntry[] = evidence.ofService(target.key).filter(({ result }) => result !== 'unknown')
-  // A tracked script may test more than a connection.
+  // A connection that works does not contradict a failing tracked script, which may test the response.
   const isDeepEnough = ({ result, covers }: EvidenceEntry): boolean =>
     result === 'fails' || covers.layer === 'answer' || problem.shows !== 'tracker'
   const entries: EvidenceEntry[] = known.filter(
@@ -204,8 +214,8 @@ function findForVip(vip: string, problem: Problem, facts: Facts): EvidenceEntry 
 }
 
 /**
- * True if the evidence disproves a problem of a standby. The VIP owner may work with the same setting.
- * Also, an agent without root does not see that its firewall forwards a port, but a response or the other agent shows that.
+ * True if the evidence disproves a problem of a standby, for each of its services: the VIP owner has the same problem and works,
+ * or the standby lacks a socket but the port responds without one (`hidden`), as when the firewall forwards it.
  */
 function isDisprovedOnStandby({ host, services, values }: Problem, facts: Facts): boolean {
   const { role, reason, filterRule } = values

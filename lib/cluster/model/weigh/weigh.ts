@@ -61,7 +61,7 @@ function rateImpact(
   chosen: State | undefined,
 ): ClientImpact['state'] {
   if (chosen === 'WARNING') return chosen
-  // A request or a pool shows how many clients fail. A setting or a ping does not.
+  // `some fail` is only CRITICAL if requests or a pool show how many clients fail. A setting or a ping does not.
   const isCounted: boolean = basis === 'observed' && (place === 'service' || hasTrait(rule, 'of backend'))
   const isMany: boolean =
     clients === 'some fail' && state === 'CRITICAL' && (isCounted || chosen === 'CRITICAL')
@@ -101,7 +101,9 @@ function doubt(problem: Problem, { against, witness }: EvidenceComparison): Prob
   const inspections: Action[] = problem.actions.filter(each => !isFix(each))
   const edits: Action[] = fixes.filter(({ command }) => command === undefined)
   const doubted: Problem = { ...problem, state: 'WARNING', clients: 'some fail', isDoubted: true }
+  // A witness is a client that is served although the test request fails.
   if (witness) return { ...doubted, ...describeDifference(problem, witness), hasOwnFix: true }
+  // keepalived works in spite of the mistake, so it becomes a risk for its next start.
   if (check === 'check_keepalived_config')
     return {
       ...doubted,

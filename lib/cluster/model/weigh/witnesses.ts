@@ -28,7 +28,10 @@ export interface Witness {
   readonly isNeighbour?: boolean
 }
 
-/** Returns who is served although the test request of this problem fails. `services` are those of the problem. */
+/**
+ * Returns who is served although the test request of this problem fails. `services` are those of the problem.
+ * A request that cannot connect may differ from clients by its network, and one that gets an error by its host name or its page.
+ */
 export function findWitness(
   problem: Problem,
   services: readonly Service[],
@@ -38,7 +41,7 @@ export function findWitness(
   if (hasTrait(reason, 'no connection'))
     return isConnected || problem.servers ? undefined : findServedNetworks(problem, services, facts)
   const [service] = services
-  // If a director answers the same request, its name is not the reason.
+  // True if the missing Host name may be the reason. It is not if a director answers the same request at its own address.
   const lacksName: boolean =
     service?.lacksHostName === true && !isOfWebsite(problem) && service.direct.every(each => each.problem)
   const isRejected: boolean = hasTrait(reason, 'error answer') || hasTrait(reason, 'no answer')
@@ -93,19 +96,21 @@ function findServedClients(
   const isOfApplication: boolean =
     hasTrait(reason, 'error answer') && status >= 400 && (status < 502 || (status === 503 && lacksName))
   if (!isOfApplication || (servers !== undefined && !(lacksName && clients === 'all fail'))) return undefined
-  const all: (readonly EvidenceEntry[])[] = listRecords(problem, services, facts)
+  // One list of evidence for each service or website.
+  const all: (readonly EvidenceEntry[])[] = listEvidenceOfPage(problem, services, facts)
   const records: EvidenceEntry[][] = all.map(record =>
     record.filter(entry => isOfClients(entry) && entry.covers.layer === 'answer'),
   )
-  // A cache may serve the clients of an empty pool.
+  // Served clients prove nothing if a pool is empty, because a cache may serve them.
   const isEmpty: boolean = all
     .flat()
     .some(({ source, result }) => source === 'health check' && result === 'fails')
   if (records.length === 0 || isEmpty || records.flat().some(showsFailures)) return undefined
+  // An earlier run may have found that clients do not use this page. Otherwise a request that has once worked is a real failure.
   const earlier: Occurrence | undefined = findOccurrence('unused page', identifyPage(problem), facts)
   if (earlier === undefined && findLastSuccess(problem, facts) !== undefined) return undefined
   const served = records.map(findServed)
-  // The same failure does not become an outage only because there are no visitors.
+  // Without visitors, the earlier result stays, or the same failure would become an outage each night.
   const entry: EvidenceEntry | undefined = served.includes(undefined)
     ? earlier && {
         source: 'real clients',
@@ -117,7 +122,7 @@ function findServedClients(
   return entry && { entry, difference: lacksName ? 'host name' : 'page' }
 }
 
-/** Fewer requests a second may all come from a tracked script of the director, or from one neighbour. */
+/** The fewest requests a second that prove clients. Fewer may all come from a tracked script, or from one neighbour. */
 const minRate: number = 2
 
 /**
@@ -131,7 +136,7 @@ export function findServedNetworks(
   facts: Facts,
 ): Witness | undefined {
   const { evidence, snapshot } = facts
-  // A lowered ping is saved as an impact, under another key.
+  // A failed ping that an earlier run has lowered to `some fail` was saved under another key.
   const keys: string[] = [problem, { ...problem, clients: 'some fail' } as const].map(identifyProblem)
   const first: number = Math.min(
     ...keys.map(key => findOccurrence('problem', key, facts)?.first ?? snapshot.ended),
@@ -144,10 +149,12 @@ export function findServedNetworks(
     // IPVS counts a connection that a real server has refused, and a datagram without a response.
     if (covers.layer === 'connection' && (problem.values.reason === 'refused' || !key.startsWith('TCP')))
       continue
+    // With NAT, a real server answers a host in its own network directly, past the director, so that connection fails.
     const isNeighbour: boolean = servers.some(
       ({ method, address }) =>
         method === 'NAT' && networkOf(address, Number(network.split('/')[1])) === network,
     )
+    // True if an earlier run has seen the failure, and the traffic has begun after that, or at most `freshSeconds` before.
     const isLater: boolean =
       time - 1000 * (Number(counts?.seconds) - freshSeconds) > first && first < snapshot.began
     const isBusy: boolean = Number(counts?.requests) >= minRate * Number(counts?.seconds)
@@ -232,7 +239,7 @@ function findLastSuccess(problem: Problem, facts: Facts): number | undefined {
  * Empty for a page that matters, because the site file lists it or because it has worked.
  * Also empty if the traffic of a service may belong to another website.
  */
-function listRecords(
+function listEvidenceOfPage(
   { about }: Problem,
   services: readonly Service[],
   { evidence, snapshot }: Facts,

@@ -18,7 +18,10 @@ import type { TrafficFinding } from './subject.ts'
 /** The maximum factor by which a drain may raise the load of the other servers. Nothing shows whether they can take more. */
 const maxLoad: number = 2.5
 
-/** Returns the actions for one finding. It needs `all` findings, because a server may fail in several pools. */
+/**
+ * Returns the actions for one finding. It needs `all` findings, because a server may fail in several pools.
+ * Outliers are the servers that do worse than the others of their pool (their siblings). `balancer.proxy` is absent for IPVS.
+ */
 export function adviseOnTraffic(
   finding: TrafficFinding,
   all: readonly TrafficFinding[],
@@ -39,6 +42,7 @@ export function adviseOnTraffic(
       inspect(`On ${director}, check the names and the paths in the routes of ${balancer.name}`),
       orElse(fix('If you have removed these pages on purpose, answer 410 for them')),
     ]
+  // This source shows TCP handshakes that IPVS has forwarded, but that never complete.
   if (source === 'handshakes')
     return [
       inspect(`On ${names}, check the firewall, and the route back to the clients`),
@@ -52,6 +56,7 @@ export function adviseOnTraffic(
   if (failure === 'suspended' || (mayBeOfProxy(finding) && Number(code) < 500)) return [ofProxy, ofServer]
   if (balancer.logServers && culprits.length === 0 && lacksServers(finding))
     return [ofServer, inspect(`To see which server it is, ${balancer.logServers}`)]
+  // 499 is the status of nginx for a client that has given up. A longer timeout of the proxy would not help that client.
   if (outliers.length === 0)
     return failure === 'timeout' && code !== 499 && balancer.timeoutSetting
       ? [
@@ -61,7 +66,7 @@ export function adviseOnTraffic(
       : [ofServer, ...(balancer.proxy && failure !== 'status' ? [ofProxy] : [])]
   if (isUncompared(finding))
     return [ofServer, inspect('Request one of these pages from another server of the pool')]
-  // Another server that refuses its work also ends its connections at once.
+  // `lifetimes` only compares how long connections last. The other servers may seem fast because they refuse their work.
   if (source === 'lifetimes' && finding.kind === 'slow')
     return [
       ofServer,
@@ -69,7 +74,7 @@ export function adviseOnTraffic(
     ]
   const drain: Action | undefined = adviseDrain(finding, all, names, parts)
   if (drain === undefined) return [ofServer]
-  // A pool with fewer requests needs longer to prove the same fault, so the drain omits it.
+  // The drain only covers pools with a finding. One with fewer requests needs longer to prove the same fault.
   const hasOtherPools: boolean = tree.pools.some(pool => !all.some(other => other.pool === pool))
   const again: string = '. Check again after the drain, because other pools may fail too'
   return [drain, hasOtherPools ? inspect(ofServer.text + again) : ofServer]
@@ -130,6 +135,7 @@ function findLoad(finding: TrafficFinding): number {
   return 1 + weigh(finding.outliers) / weigh(listStaying(finding))
 }
 
+/** True if the other servers can take the load of the outliers. Never for a pool that needs a database role, or has a queue. */
 function canTakeOver(finding: TrafficFinding, parts: ClusterParts): boolean {
   const { tree, pool, outliers } = finding
   const load: number = findLoad(finding)

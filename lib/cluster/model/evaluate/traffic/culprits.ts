@@ -1,10 +1,16 @@
-/** Decides which servers the traffic proves to give failed or slow responses, and what it leaves open. */
+/**
+ * Decides which servers the traffic proves to give failed or slow responses, and what it leaves open.
+ * An outlier is a server that does worse than the others of its pool, its siblings.
+ */
 
 import { listServing, type Server } from '@lvs/balancers/pools'
 import { slowMs, type TimeBucket, type Traffic } from '@lvs/balancers/traffic'
 import type { TrafficFinding } from './subject.ts'
 
-/** Returns the servers that may have got the affected requests. Empty if the source does not show the pool. */
+/**
+ * Returns the servers that may have got the affected requests: those that the source covers (`part`), or all that serve the pool.
+ * Empty if the source does not show the pool.
+ */
 export function listCandidates({ pool, part }: TrafficFinding): readonly Server[] {
   return part?.servers ?? (pool ? listServing(pool) : [])
 }
@@ -19,7 +25,7 @@ export function listCulprits(finding: TrafficFinding): Server[] {
     (kind === 'slow'
       ? Boolean(late) || ms >= minMs
       : failure !== undefined && failure.kind === how && failure.code === code)
-  // Each real server needs its own proof that a 4xx is a failure. Until then, it only reports the status.
+  // A real server only counts a 4xx as a failure once it has its own proof. Until then, it reports the status in `rejected`.
   const isAffected = ({ buckets, past = [], rejected }: Traffic): boolean =>
     [...buckets, ...past].some(showsImpact) || (rejected !== undefined && rejected.code === code)
   return listCandidates(finding).filter(
@@ -48,6 +54,7 @@ export function mayBeOfProxy(finding: TrafficFinding): boolean {
 /**
  * True if some pages have most of the impact on an outlier, and no sibling has served them meanwhile.
  * A proxy may choose the server by the URL, so these pages may be broken everywhere. IPVS never sees a URL.
+ * `held` marks an alarm that this run only repeats, without data about the siblings.
  */
 export function isUncompared({ tree, outliers, siblings, held }: TrafficFinding): boolean {
   return (

@@ -22,11 +22,12 @@ import {
   type TrafficSubject,
 } from './subject.ts'
 
+/** Returns the findings about failed requests, then those about slow ones. */
 export function listFindings(facts: Facts): TrafficFinding[] {
   const runs: EarlierRuns = readEarlierRuns(facts.snapshot, listUnseenServices(facts))
   const trees: readonly DirectorTree[] = listActiveTrees(facts)
   const failed: TrafficFinding[] = trees.flatMap(tree => judgeTree(tree, 'failed', runs))
-  // A short burst of failures must not end an alarm about slow responses.
+  // Failures hide a new finding about slow responses, but a short burst of them must not end an open alarm (`occurrence`).
   const isShown = ({ tree, pool, occurrence }: TrafficFinding): boolean =>
     occurrence !== undefined ||
     !failed.some(finding => finding.tree === tree && (pool === undefined || finding.pool === pool))
@@ -63,7 +64,7 @@ function judgeTree(tree: DirectorTree, kind: TrafficVerdict['kind'], runs: Earli
     return judgeWider(subject, { findings, isCovered: pools.some(name => covered.has(name)) }, runs)
   })
   const findings: TrafficFinding[] = [...ofPools, ...ofWebsites]
-  const program: TrafficSubject = describeProgram(scope, runs)
+  const program: TrafficSubject = makeProgramSubject(scope, runs)
   const isCovered: boolean =
     findings.length > 0 || hasOpenAlarm(program, runs) || hasExcusedImpact(tree, covered, runs)
   return [...findings, ...judgeWider(program, { findings, isCovered }, runs)]
@@ -103,7 +104,8 @@ function judgeWider(
     : [judgeSubject(subject, runs) ?? []].flat()
 }
 
-function describeProgram(scope: Scope, runs: EarlierRuns): TrafficSubject {
+/** Returns the subject for all requests of a proxy together. */
+function makeProgramSubject(scope: Scope, runs: EarlierRuns): TrafficSubject {
   const { websites, pools, traffic } = scope.tree
   const services: string[] = uniq(websites.flatMap(website => website.services))
   const subject: TrafficSubject = {
@@ -123,6 +125,7 @@ function describeProgram(scope: Scope, runs: EarlierRuns): TrafficSubject {
   }
 }
 
+/** True if an alarm about one of the same services is open. `after` is only set once an alarm has ended. */
 function hasOpenAlarm(subject: TrafficSubject, { alarms }: EarlierRuns): boolean {
   return alarms.some(alarm => alarm.after === undefined && sharesClients(alarm, subject))
 }
@@ -148,6 +151,7 @@ function mayHaveImpact({ traffic }: Pool | Website): boolean {
  * The log of a real server may not tell its virtual servers apart, so they all have the same finding.
  */
 function joinShared(findings: readonly TrafficFinding[]): TrafficFinding[] {
+  // Findings from one log share the same object: the saved alarm that they repeat (`held`), or else the traffic of a server.
   const groups = Map.groupBy(findings, finding => {
     const { pool, source, part } = finding
     const servers = findOutliers(finding) ?? part?.servers ?? pool?.servers

@@ -1,4 +1,7 @@
-/** Continues an alarm about real clients from run to run, until their requests prove a repair. */
+/**
+ * Continues an alarm about real clients from run to run, until their requests prove a repair. `lastSeen` is the seconds since the
+ * last affected request, and `lasted` the proven duration of the fault. `proof` is the time window that has shown it best.
+ */
 
 import type { Pool, Server } from '@lvs/balancers/pools'
 import {
@@ -53,19 +56,19 @@ const maxJitterMs: number = 15_000
 export function continueAlarm(
   open: TrafficAlarm | undefined,
   fresh: TrafficVerdict | undefined,
-  watched: AlarmSubject,
+  subject: AlarmSubject,
   now: number,
 ): AlarmVerdict | undefined {
-  if (fresh === undefined) return open && holdAlarm(open, watched, now)
+  if (fresh === undefined) return open && holdAlarm(open, subject, now)
   const addedMs: number = now - 1000 * fresh.impact.lastSeen - (open?.lastImpact ?? 0)
-  // Without new failures, the requests after a repair would only dilute the proof.
+  // Without new failures, keep the saved proof. A fresh one would contain the good requests since the repair, and be weaker.
   if (open !== undefined && fresh.impact.lastSeen >= presentSeconds && addedMs < maxJitterMs)
-    return holdAlarm(open, watched, now)
+    return holdAlarm(open, subject, now)
   const lasted: number = open ? open.lasted + Math.max(0, Math.round(addedMs / 1000)) : fresh.impact.lasted
   return {
     ...fresh,
     impact: { ...fresh.impact, lasted },
-    isCritical: isCritical(fresh, open, watched.limits),
+    isCritical: isCritical(fresh, open, subject.limits),
   }
 }
 
@@ -79,9 +82,11 @@ function isCritical(
   { critical }: TrafficLimits,
 ): boolean {
   if (kind === 'slow') return false
+  // If the source only covers a share of the servers, their failures count for that share of the pool.
   const limit: number = critical / (part?.share ?? 1)
   const windows = [impact, impact.proof]
-  // The requests before a fault dilute its share.
+  // To fall to WARNING, the share must be under a third of the threshold, with strong evidence that it is below the threshold.
+  // The window must not be much longer than the fault, because the requests before the fault dilute its share.
   if (open?.isCritical)
     return (
       impact.seconds > open.lasted + bucketRangeSeconds ||
@@ -92,34 +97,37 @@ function isCritical(
   return windows.some(window => evidenceForThreshold(window, limit) >= evidence.ofImpact)
 }
 
-function holdAlarm(open: TrafficAlarm, watched: AlarmSubject, now: number): AlarmVerdict | undefined {
-  const { pool, limits } = watched
+/** Repeats an open alarm for which this run has no new impact. Returns undefined if the requests since prove a repair. */
+function holdAlarm(open: TrafficAlarm, subject: AlarmSubject, now: number): AlarmVerdict | undefined {
+  const { pool, limits } = subject
   const { kind, source, minMs, slowShare, lasted, isCritical } = open
-  // The user has raised the threshold.
+  // The alarm ends if the user has raised the threshold above the response time that it shows.
   if (kind === 'slow' && open.outliers.length === 0 && Number(limits.slowMs) > Number(open.shown.ms))
     return undefined
   const lastSeen: number = Math.max(0, (now - open.lastImpact) / 1000)
   const impact = { ...open.shown, proof: open.proof, lasted, lastSeen }
   const judged: Server[] = pool ? listJudged(pool) : []
-  // HAProxy shows the same requests in its counters and in its log.
+  // Prefer the source of the alarm. Another one with statuses will do: HAProxy shows the same requests in counters and log.
   const select = (all: readonly Traffic[] = []): Traffic | undefined =>
     all.find(traffic => traffic.source === source) ??
     all.find(traffic => showsStatus(traffic) && showsStatus(open))
-  const ofWaits: number =
+  // The threshold for the share of slow responses. With a `slow` time from the site file, it is the median that counts.
+  const slowShareLimit: number =
     minMs === limits.slowMs && shareOf(open.proof) >= medianShare ? medianShare : defaultFailureThreshold
+  // An outlier needs 4 times the failures of the other servers, so the threshold is at least that.
   const limit: number = Math.max(
-    kind === 'slow' ? ofWaits : limits.warning,
+    kind === 'slow' ? slowShareLimit : limits.warning,
     4 * rateSiblings(open, judged, select),
   )
   const lasts = (traffic: Traffic | undefined, proof: TrafficAlarm['proof']): boolean =>
     traffic === undefined || !isRepaired(traffic, { proof, lasted, lastSeen }, limit, minMs)
   const whole: Traffic | undefined = pool
     ? (findPoolTraffic(pool, source) ?? select(pool.traffic))
-    : select(watched.traffic)
+    : select(subject.traffic)
   // A server that has left its pool affects no client.
   const outliers = open.outliers.flatMap(({ name, proof }) => {
     const server: Server | undefined = findNamed(judged, name)
-    // A large response of the agent has lost the traffic of all servers.
+    // An agent omits the traffic of single servers if its response gets too large. The traffic of the pool then decides.
     const isUnproven: boolean =
       pool?.traffic && !server?.traffic ? lasts(whole, open.proof) : lasts(select(server?.traffic), proof)
     return server && isUnproven ? { server, seen: { ...impact, ...proof, proof } } : []

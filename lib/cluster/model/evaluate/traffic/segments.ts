@@ -31,16 +31,20 @@ interface PacketLoss {
   readonly place: 'link' | 'server' | 'way' | 'common'
   readonly text: string
   readonly numbers: string
+  /** True if the host has no clients: a standby, or a server that is not in use. */
   readonly isIdle: boolean
 }
 
 /** The share of retransmitted segments that clients on the Internet cause anyway. */
 const usualShare: number = 0.02
+/** A loss of more than the share `begin` is over once the share is below `end`: old connections still resend for a while. */
 const heavyLoss = { begin: 0.1, end: 0.06 }
+/** The fewest resent segments that count, and the fewest peers that confirm a loss if no ping gets lost. */
 const min = { resent: 15, peers: 3 }
 /** Seconds after a failover in which the old connections still retransmit. */
-const settling: number = 15
+const settlingSeconds: number = 15
 
+/** Returns one problem for each host with a loss. It skips a host with `slow-link`, which explains a loss already. */
 export function judgePacketLoss(facts: Facts): Problem[] {
   const { snapshot, findDirector } = facts
   if (findTrafficThresholds(snapshot.trafficSettings) === undefined) return []
@@ -76,7 +80,7 @@ function findCalmSeconds(snapshot: Snapshot): number {
     instances.flatMap(({ past, isJustTaken }) => {
       if (isJustTaken) return 0
       return past?.master?.kind === 'failover'
-        ? (time + (clock?.ahead ?? 0) - past.master.since) / 1000 - settling
+        ? (time + (clock?.ahead ?? 0) - past.master.since) / 1000 - settlingSeconds
         : []
     }),
   )
@@ -91,21 +95,23 @@ function findCalmSeconds(snapshot: Snapshot): number {
  * Counters cannot tell one client with a bad line from a loss for all, so pings or several peers must confirm them.
  */
 function findLoss({ host, segments }: HostView, since: number, parts: ClusterParts): PacketLoss | undefined {
+  // In `traffic`, a resent segment counts as failed. `others` sums the connections to all peers except the worst one.
   const { traffic, pings = [], others = { peers: 0, sent: 0, resent: 0 } } = segments ?? {}
   const lossy = pings.filter(({ lost }) => lost > 0)
   const limit: number = lossy.length > 0 ? resentLimits.withPings : resentLimits.withPeers
   const isWide: boolean = others.peers >= min.peers && others.resent >= others.sent * resentLimits.withPings
   if (traffic === undefined || (lossy.length === 0 && !isWide)) return undefined
-  // A loss of pings is a present state, so no earlier event explains it.
+  // `since` skips the retransmissions of a past failover or outage. Lost pings show a present loss, so they need no such limit.
   const impact = findImpact(traffic, {
     limit,
     share: usualShare,
     since: lossy.length > 0 ? undefined : since,
   })
   if (impact === undefined || impact.failed < min.resent) return undefined
-  // After a heavy loss, old connections still resend for a while. So it ends at a higher share.
+  // Without lost pings, a heavy loss must still show at the higher threshold.
   const isHeavy: boolean = lossy.length === 0 && shareOf(impact) >= heavyLoss.begin
   if (isHeavy && !findImpact(traffic, { limit: heavyLoss.end, share: usualShare, since })) return undefined
+  // If the pings to only one of several neighbours get lost, the loss is on that neighbour.
   const address: string | undefined = lossy.length === 1 && pings.length > 1 ? lossy[0]?.server : undefined
   const sum = (key: 'sent' | 'lost'): number => sumBy(address ? lossy : pings, ping => ping[key])
   const ofPings: string = `${sum('lost')} of ${sum('sent')} pings`

@@ -27,10 +27,12 @@ export function describeImpact(finding: TrafficFinding): string {
   return `${percent} % of the ${describeUnit(source)}s for ${subject} ${isPresent ? 'have ' : ''}failed ${time}`
 }
 
+/** True if the impact is recent. `held` marks an open alarm that this run only repeats. */
 function isSeenNow({ held, impact }: TrafficFinding): boolean {
   return held === undefined && impact.lastSeen < bucketRangeSeconds
 }
 
+/** True if clearly not all requests are slow. `slowShare` is only set if the source shows which pages are. */
 function isOfSomePages({ slowShare = 1 }: TrafficFinding): boolean {
   return slowShare < 0.9
 }
@@ -38,7 +40,7 @@ function isOfSomePages({ slowShare = 1 }: TrafficFinding): boolean {
 function nameSubject({ websites, pool, services, tree }: TrafficFinding): string {
   const [first] = websites
   if (first !== undefined) return websites.length > 1 ? `${first} and ${websites.length - 1} more` : first
-  // Nothing shows the port.
+  // The total of a program does not show the port, so only the VIPs are named.
   if (pool === undefined && services.length > 1)
     return joinWords(uniq(services.map(key => shortenKey(key).replace(/:\d+$/, ''))), 1)
   const isPart: boolean =
@@ -57,7 +59,7 @@ export function describeCause(finding: TrafficFinding): string {
 function blame(finding: TrafficFinding, one: string, several: string): string {
   const { tree, impact } = finding
   const proxy: string = nameProxy(finding)
-  // Behind IPVS, it is the proxy of a real server.
+  // With IPVS, the kind `proxy` means a proxy on a real server, so that server is named below.
   if (impact.failure?.kind === 'proxy' && tree.balancer.proxy) return `${proxy} itself ${one}`
   if (mayBeOfProxy(finding)) return `${proxy} or a backend ${one}`
   const culprits: Server[] = listCulprits(finding)
@@ -87,9 +89,11 @@ function describeAnswers(finding: TrafficFinding): string {
   if (failure === 'suspended')
     return `${nameProxy(finding)} keeps suspending ${servers} after their errors (max_fails)`
   if (failure === 'queue') return `They wait too long in the queue of ${nameProxy(finding)}`
+  // 499 is the status of nginx for a client that has closed its connection.
   if (code === 499) return `${blame(finding, 'lets', 'let')} clients wait until they give up`
   if (Number(code) < 300) return `${blame(finding, 'breaks', 'break')} off the answers, after status ${code}`
   const culprits: Server[] = failure === 'proxy' ? [] : listCulprits(finding)
+  // A balancer without `addHealthCheck`, such as nginx, has no health checks.
   const passes: string =
     addHealthCheck && culprits.length > 0 && culprits.every(server => !server.isUnchecked)
       ? `, although ${plural(culprits.length, 'it passes its health check', 'they pass their health checks')}`
@@ -99,7 +103,7 @@ function describeAnswers(finding: TrafficFinding): string {
   const answer: string = `${blame(finding, 'answers', 'answer')} ${code ?? 'with 5xx'}`
   if (code === undefined || code >= 500) return answer + passes
   if (tooLarge.has(code)) return `${answer} (request too large)`
-  // An outlier may never have had the page, and a rate limit meets any page.
+  // A 4xx usually only counts for a page that has worked. But an outlier may never have had it, and 429 can hit any page.
   return outliers.length > 0 || code === 429 ? answer : `${answer} for pages that have worked`
 }
 
@@ -150,6 +154,7 @@ export function describeNumbers(finding: TrafficFinding): string {
     .join('. ')
 }
 
+/** Returns the number of affected client addresses. `equal` is absent if fewer than three are affected. */
 function describeVisitors({ visitors }: TrafficFinding['impact']): string {
   if (visitors?.equal === undefined) return ''
   return `, for ${formatCount(visitors.hurt)} of ${formatCount(visitors.count)} visitors`

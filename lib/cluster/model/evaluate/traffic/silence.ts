@@ -1,4 +1,7 @@
-/** Reports the clients that have vanished together with a failover, a change or an outage. */
+/**
+ * Reports the clients of a service that have vanished (a silence) together with a failover, a change or an outage.
+ * Its `suspect` is that failover or change, and `outageEnd` is the last run that has seen the outage.
+ */
 
 import { describeAge, groupAlike, keysOf } from '@lvs/host/data'
 import { type Action, elsewhere, inspect } from '@lvs/host/findings'
@@ -13,17 +16,18 @@ import { adviseConfirmation } from './actions.ts'
 
 export const silenceHandlers: RuleHandlers = { 'clients-vanished': { isDuplicate: areRequestsFailing } }
 
-/** The seconds that a few clients may need to come back after a repair. */
+/** The seconds that the clients of a service with little traffic get to come back after a repair. */
 const quietSeconds: number = 600
 
 export function judgeSilences(facts: Facts): Problem[] {
   const { ended: now } = facts.snapshot
-  // A failed test request has an alarm of its own, and after its repair the clients need a moment.
+  // A silence only alarms while the test request works: with a suspect at once, and after an outage once clients had time.
   const isAlarm = ({ service, suspect, outageEnd, usual }: ClientSilence): boolean => {
     const waitMs: number = 1000 * (isSteady(usual) ? minSecondsForNotification : quietSeconds)
     return service.answers.or(true) && (outageEnd === undefined ? !!suspect : now - outageEnd >= waitMs)
   }
   const confirmation: Action = adviseConfirmation('the clients have left on purpose', facts.snapshot)
+  // `usual` is the rate per second before the silence. `isUnseen`: no source of this run shows whether the clients are back.
   return groupAlike(
     facts.evidence.silences.filter(isAlarm),
     ({ suspect, isUnseen }) => `${suspect?.change ?? suspect?.text} ${isUnseen}`,
@@ -62,7 +66,10 @@ export function judgeSilences(facts: Facts): Problem[] {
   })
 }
 
-/** True if the clients are only awaited because of failed requests, and these still show. */
+/**
+ * True if a silence without a change is only the result of failing client requests, and these still have their own problem.
+ * Failures whose source has no history (`hasPast`) open a silence, because only returning clients can prove their repair.
+ */
 function areRequestsFailing({ services = new Set(), values }: Problem, all: readonly Problem[]): boolean {
   const failing = new Set(
     all.flatMap(({ traffic, services = [] }) => (traffic?.hasPast === false ? [...services] : [])),

@@ -26,6 +26,7 @@ export interface TrafficFinding extends AlarmVerdict {
   readonly id: string
   /** The occurrence of its open alarm. */
   readonly occurrence: Occurrence | undefined
+  /** True if its source keeps a long-term history, which can prove a repair later. */
   readonly hasPast: boolean
   readonly tree: DirectorTree
   readonly pool: Pool | undefined
@@ -37,6 +38,7 @@ export interface TrafficFinding extends AlarmVerdict {
 
 export interface TrafficSubject
   extends Pick<TrafficFinding, 'kind' | 'tree' | 'pool' | 'websites' | 'services'> {
+  /** Identifies the subject in the saved alarm: `pool NAME`, `website NAME` or `program`. */
   readonly label: string
   /** The names that the site file and a downtime may use for it. */
   readonly names: readonly string[]
@@ -44,6 +46,7 @@ export interface TrafficSubject
   readonly traffic?: readonly Traffic[] | undefined
 }
 
+/** What earlier runs have saved. An occurrence is something that consecutive runs have seen. It has `after` once it has ended. */
 export interface EarlierRuns {
   readonly snapshot: Snapshot
   readonly alarms: readonly Occurrence[]
@@ -89,6 +92,9 @@ export function findOpenAlarm(subject: TrafficSubject, { alarms }: EarlierRuns):
   )
 }
 
+/**
+ * Returns the finding of a subject, from this run or from its open alarm. Undefined if it is healthy, ignored, or has no data.
+ */
 export function judgeSubject(subject: TrafficSubject, runs: EarlierRuns): TrafficFinding | undefined {
   const { kind, tree, pool, websites, services, names, traffic = [] } = subject
   const { snapshot } = runs
@@ -97,7 +103,7 @@ export function judgeSubject(subject: TrafficSubject, runs: EarlierRuns): Traffi
   if (all.length === 0 && occurrence === undefined) return undefined
   const limits: TrafficLimits | undefined = findTrafficThresholds(snapshot.trafficSettings, names, services)
   if (limits === undefined || isTrafficIgnored(names, services, snapshot)) return undefined
-  const ask = (repairs: readonly number[]): TrafficVerdict | undefined => {
+  const judgeSince = (repairs: readonly number[]): TrafficVerdict | undefined => {
     const question: TrafficQuestion = {
       kind,
       limits,
@@ -106,13 +112,14 @@ export function judgeSubject(subject: TrafficSubject, runs: EarlierRuns): Traffi
     return pool ? judgePool(pool, question) : judgeWhole(traffic, question)
   }
   const { repairs, failedPages } = listRepairs(subject, runs)
-  const first: TrafficVerdict | undefined = ask(repairs)
-  // One page that has failed is not an outage. It only explains the failures that test requests may have caused.
+  const first: TrafficVerdict | undefined = judgeSince(repairs)
+  // A failing test page is no outage. It only explains the earlier failures if test requests may have caused them all.
   const fresh =
     first && failedPages.length > 0 && mayBeTestRequests(first.impact)
-      ? ask([...repairs, ...failedPages])
+      ? judgeSince([...repairs, ...failedPages])
       : first
   const verdict = continueAlarm(occurrence?.alarm, fresh, { pool, traffic, limits }, snapshot.ended)
+  // A `held` verdict only repeats the open alarm. If its source is lost, the rule `source-lost` takes over.
   if (verdict === undefined || (verdict.held && services.some(key => runs.unseen.has(key)))) return undefined
   // A short burst needs no proof of its end.
   if (verdict.impact.lasted < minSecondsForNotification && verdict.impact.lastSeen >= presentSeconds)
@@ -123,7 +130,10 @@ export function judgeSubject(subject: TrafficSubject, runs: EarlierRuns): Traffi
   return { ...verdict, tree, pool, websites, services, id: identify(subject), occurrence, hasPast }
 }
 
-/** Returns the times up to which the requests are explained: by an outage, a downtime, or an alarm that has ended. */
+/**
+ * Returns the times up to which the requests are explained: by an outage, a downtime, or an alarm that has ended.
+ * `failedPages` has the times at which only the test request to one page has failed.
+ */
 function listRepairs(
   subject: TrafficSubject,
   runs: EarlierRuns,

@@ -24,6 +24,7 @@ const maxFindings: number = 50
  */
 const maxUnprovenSeconds: number = 86_400
 
+/** Returns a problem for the impact of each finding, and a second one for its outliers if it has any. */
 export function judgeTraffic(facts: Facts): Problem[] {
   const findings: TrafficFinding[] = listFindings(facts)
     .toSorted(
@@ -41,7 +42,7 @@ export function judgeTraffic(facts: Facts): Problem[] {
         ? adviseConfirmation('you have fixed and tested it', facts.snapshot)
         : undefined
     const actions: Action[] = confirmation ? [confirmation, ...advice.slice(0, 1)] : advice
-    // The variant lets a cause name this problem, and no other.
+    // The variant is unique, so that a cause can list exactly this problem in its `explains`.
     const impact: Problem = {
       ...reportImpact(traffic, facts),
       variant: `${traffic.id} for ${traffic.services} on ${traffic.tree.director}`,
@@ -103,7 +104,7 @@ function quoteError({ tree, kind, impact }: TrafficFinding, parts: ClusterParts)
   const { director, balancer } = tree
   const { error } = findProgramOfTree(tree, parts) ?? {}
   if (error === undefined || kind === 'slow' || impact.failure?.kind === 'status') return ''
-  // An older error belongs to another fault, because these failures come more often.
+  // An error belongs to another fault if it is older than 5 mean intervals between these failures, and than 10 seconds.
   const oldest: number = Math.min(presentSeconds, Math.max(10, (5 * impact.seconds) / impact.failed))
   return error.seconds > oldest ? '' : `. ${balancer.name} on ${director} has logged: ${error.text}`
 }

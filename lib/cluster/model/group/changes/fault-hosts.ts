@@ -17,13 +17,17 @@ export interface FaultHosts {
   readonly siblings: ReadonlySet<string>
 }
 
+/**
+ * Returns the hosts whose settings may have caused a fault. `good` is the last snapshot without the fault.
+ * `alike` is its cause on each host, and `hurting` are its problems that affect clients.
+ */
 export function findFaultHosts(
   { alike, consequences, hurting }: Fault,
   good: GoodSnapshot | undefined,
   context: FaultContext,
 ): FaultHosts {
   const { index, findVip, directors } = context
-  // A symptom of two faults is only among the consequences of the first.
+  // `hurting` is needed too: a symptom of two faults is only among the consequences of the first.
   const problems: Problem[] = [...alike, ...consequences, ...hurting]
   const services = problems.flatMap(problem => [...(problem.services ?? [])])
   const vips = new Set([
@@ -32,7 +36,7 @@ export function findFaultHosts(
   ])
   const servers = new Set(problems.flatMap(problem => [...(problem.servers ?? [])]))
   const behind = new Set([...new Set(services)].flatMap(service => index.serversOf(service)))
-  // When one real server fails, the director that reports it is only a witness.
+  // A director that only sees clients fail, in the traffic or as unanswered connections, is not a failing host itself.
   const reporters: Problem[] = alike.filter(
     ({ place, traffic, shows }) =>
       (place === 'director' || place === 'real server') && traffic === undefined && shows !== 'answers',

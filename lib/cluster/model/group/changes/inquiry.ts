@@ -22,11 +22,13 @@ import {
   withoutKeepalivedIpvsChanges,
 } from './recent-changes.ts'
 
+/** A setting that has `changed`, that is edited but `not loaded`, or that `differs` from that of the host `other`. */
 export type ListedSetting =
   | (OnHosts<SettingChange> & { readonly found: 'changed' })
   | (OnHosts<SectionDifference> & { readonly found: 'not loaded' })
   | (OnHosts<SectionDifference> & { readonly found: 'differs'; readonly other: string })
 
+/** What the settings of the hosts show about one fault. */
 export interface Inquiry {
   /** The last snapshot in which the fault was absent. */
   readonly good: GoodSnapshot | undefined
@@ -44,13 +46,20 @@ export interface Inquiry {
   readonly isOpen: boolean
   /** The hosts whose journals show no change since that snapshot. Empty if something has changed, or if the cause is known. */
   readonly unchanged: readonly string[]
-  /** Why the finding of the rule is not the cause. */
+  /**
+   * Why the finding of the rule is not the cause. `unchanged`: the setting that it blames was the same while all worked.
+   * `unlinked`: it is a mistake in keepalived.conf that nothing links to the failure.
+   */
   readonly doubt: 'unchanged' | 'unlinked' | undefined
 }
 
+/** The most changes that an alarm lists. */
 export const maxListed: number = 2
 
-/** Returns undefined for planned work, for a test request that this host could not judge, and if no host has sent settings. */
+/**
+ * Compares the settings for one fault. Returns undefined for planned work, for a test request without a result, and if no host
+ * has sent settings. A journal is the saved list of the changes of one host.
+ */
 export function inquire(fault: Fault, context: FaultContext): Inquiry | undefined {
   const { cause, hurtsUsers } = fault
   const known: string[] = context.settings.listHosts()
@@ -69,6 +78,7 @@ export function inquire(fault: Fault, context: FaultContext): Inquiry | undefine
   const doubt = findDoubt(fault, good, all, context)
   const isOpen: boolean = doubt !== undefined || fault.isUnproven || showsOnlySymptom(cause)
   const blamed: ListedSetting[] = doubt ? [] : all.filter(isBlamed)
+  // A blamed change hides all others, unless the fault is a lost server or an empty pool.
   const isProven: boolean = blamed.length > 0 && cause.shows !== 'member' && cause.shows !== 'pool'
   const relevant: ListedSetting[] = !isProven && (isOpen || hurtsUsers) ? all : blamed
   const isCalm: boolean =
@@ -76,7 +86,8 @@ export function inquire(fault: Fault, context: FaultContext): Inquiry | undefine
   const differences = listDifferences(hosts, path, good, context).filter(
     each => (isOpen || isBlamed(each)) && !isOtherListener(each, fault),
   )
-  // The kind that the sentence of the fault refers to comes first, and then the changes of the failing host.
+  // First comes the kind that the sentence of the fault refers to: keepalived.conf, or the network if servers are unreachable
+  // (`way`). Then come the changes of the failing hosts.
   const byPlace = orderBy<ListedSetting>(
     setting =>
       doubt === 'unchanged'
@@ -100,7 +111,7 @@ export function inquire(fault: Fault, context: FaultContext): Inquiry | undefine
   }
 }
 
-/** Returns when the fault was last absent. A rule may see its cause earlier than its clients fail, and their traffic shows it later. */
+/** Returns the last snapshot without the fault. Client traffic proves a fault late, so the time is also before its `lasted`. */
 function findLastGood(
   { alike, hurting }: Fault,
   { settings, ended }: FaultContext,
@@ -138,10 +149,13 @@ function showsOnlySymptom({ check, rule, shows, place, values }: Problem): boole
 /** The keywords of keepalived.conf from which the checks derive what the other settings must be. */
 const requirements: RegExp = /^(?:lb_kind|lvs_method|virtual_server|real_server|protocol|connect_port)$/
 
-/** These can fail although no setting has changed. */
+/** The kinds of settings that can begin to fail although nobody has changed them. */
 const unsteadyKinds: readonly string[] = ['ipvs', 'certificate', 'program']
 
-/** Detects that a rule blames a setting with which the cluster has worked. Its fix would change healthy hosts. */
+/**
+ * Returns why the cause of a fault is in doubt. `unchanged`: its rule blames a setting that has not changed, whereas
+ * keepalived.conf has begun to demand another value. The fix of the rule would then change healthy hosts.
+ */
 function findDoubt(
   fault: Fault,
   good: GoodSnapshot | undefined,
@@ -160,13 +174,16 @@ function findDoubt(
     isCoveredByJournal(host, good, context) &&
     !context.settings.listUncovered(host, good.time).some(({ kind }) => kinds.includes(kind)) &&
     !changes.some(change => change.hosts.includes(host) && blames(fault, change))
-  // A new server has never worked.
+  // An added server does not count: it has never worked, so its old settings prove nothing.
   const isNewDemand = ({ kind, name, before }: ListedSetting): boolean =>
     kind === 'keepalived' && requirements.test(name) && (before !== undefined || !name.endsWith('_server'))
   return changes.some(isNewDemand) && hostsOf(fault.alike).every(isSame) ? 'unchanged' : undefined
 }
 
-/** An edit of a proxy has no effect without a reload. But the rules read keepalived.conf, and an old address or certificate may fail. */
+/**
+ * Lists the edits that no program has loaded yet. Those of a proxy have no effect, and are omitted.
+ * The others matter: the rules read keepalived.conf from disk, and an old address or certificate may fail.
+ */
 function listPending(hosts: readonly string[], context: FaultContext): ListedSetting[] {
   const all = hosts.flatMap(host =>
     withoutKeepalivedIpvsChanges(context.settings.comparePending(host).differences, host, context),
@@ -174,6 +191,7 @@ function listPending(hosts: readonly string[], context: FaultContext): ListedSet
   return joinHosts(all).flatMap(each => (each.kind === 'proxy' ? [] : { ...each, found: 'not loaded' }))
 }
 
+/** The most working hosts with which a failing one is compared. */
 const maxCompared: number = 3
 
 /** Returns the settings in which the first failing host differs from all working hosts that it is compared with. */
@@ -184,7 +202,8 @@ function listDifferences(
   context: FaultContext,
 ): Inquiry['differences'] {
   const { settings, directors, findDirector } = context
-  // A host has worked with its old differences, and the newer ones are among the changes.
+  // Choose a director that has taken over since, or a failing host without a journal.
+  // A host with a journal has worked with its old differences, and its newer ones are among the changes.
   const host: string | undefined = hosts.find(each =>
     good && hasTakenOver(each, good, context)
       ? true

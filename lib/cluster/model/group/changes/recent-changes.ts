@@ -1,4 +1,7 @@
-/** Lists the changes that somebody has made to the settings of the hosts, from the journals in a snapshot. */
+/**
+ * Lists the changes that somebody has made to the settings of the hosts. The monitoring host keeps a journal of them for each
+ * host. A good snapshot is the last one without some fault, and `until` is the time of the first snapshot with a change.
+ */
 
 import { healthCheckedSettings } from '@lvs/balancers/ipvs'
 import { groupAlike, namesOf } from '@lvs/host/data'
@@ -46,6 +49,7 @@ export function listAllChanges(since: number, context: FaultContext): OnHosts<Se
   ).map(joinHosts)
 }
 
+/** True if this director has a VIP, but had none in the good snapshot. */
 export function hasTakenOver(
   host: string,
   { active }: GoodSnapshot,
@@ -63,16 +67,18 @@ export function withoutKeepalivedIpvsChanges<Own extends SectionDifference>(
   host: string,
   { problems, findDirector }: FaultContext,
 ): OnHosts<Own>[] {
+  // True if a rule has found that somebody has changed the IPVS table while keepalived runs.
   const isByHand: boolean =
     all.some(({ kind }) => kind === 'ipvs') &&
     findDirector(host)?.keepalived.or(false) === true &&
     problems.some(
       problem => problem.host === host && findRule(problem.check, problem.rule)?.blames?.includes('ipvs'),
     )
+  // The virtual servers whose block in keepalived.conf has changed too.
   const edited = new Set(all.flatMap(({ kind, within }) => (kind === 'keepalived' ? within.slice(0, 1) : [])))
-  const isEcho = ({ kind, name, after, within: [service] }: Own): boolean => {
+  const isByKeepalived = ({ kind, name, after, within: [service] }: Own): boolean => {
     if (kind !== 'ipvs') return false
-    // The rules name a missing real server in any case.
+    // Then most changes count. A removed real server does not, because the rules name it in any case.
     if (isByHand)
       return name === healthCheckedSettings.server
         ? after === undefined
@@ -82,5 +88,5 @@ export function withoutKeepalivedIpvsChanges<Own extends SectionDifference>(
       edited.has(service) || name === healthCheckedSettings.server || name === healthCheckedSettings.weight
     )
   }
-  return all.flatMap(own => (isEcho(own) ? [] : { ...own, hosts: [host] }))
+  return all.flatMap(own => (isByKeepalived(own) ? [] : { ...own, hosts: [host] }))
 }

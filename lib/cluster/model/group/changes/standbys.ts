@@ -21,13 +21,16 @@ export function addStandbys(fault: Fault, changes: readonly ListedSetting[], con
     name =>
       findDirector(name)?.isActive === false &&
       !problems.some(({ host, rule }) => host === name && rule === cause.rule) &&
-      // A real server may need other settings for ARP.
+      // Skip a director that is a real server too: it may need this setting for ARP.
       !services.some(service => service.scheduler !== undefined && index.serversOf(service).includes(name)),
   )
   return { ...fault, alike: [...alike, ...standbys.map(host => ({ ...cause, host }))] }
 }
 
-/** True if the change is exactly the setting that the rule has found. */
+/**
+ * True if the change is exactly the setting that the rule has found.
+ * `values.cause` names that setting: the last part of a sysctl, `ARP off`, or `permanent ADDRESS`.
+ */
 function isCause({ kind, name, within, before }: ListedSetting, { values }: Problem): boolean {
   const { cause, interface: device } = values
   if (kind === 'sysctl') return ['all', device].some(each => name === `net.ipv4.conf.${each}.${cause}`)

@@ -1,4 +1,8 @@
-/** Joins the faults that one changed setting has caused. Only a rule that blames this setting proves that. */
+/**
+ * Joins the faults that one changed setting has caused. Only a rule that blames this setting proves that.
+ * For each fault, `blamed` are the changed settings that its rule blames, `isOpen` means that no rule knows its cause, and `good`
+ * is the last snapshot without it.
+ */
 
 import { type NonEmpty, orderBy } from '@lvs/host/data'
 import { findRule } from '#rules/rule-index.ts'
@@ -17,7 +21,9 @@ interface Candidate extends Inquiry {
 /** The maximum number of faults that are examined. Comparing settings takes long, so further faults stay apart. */
 const maxFaults: number = 10
 
-/** The fault whose rule knows the setting best gives the cause and the next step. The others become its consequences. */
+/**
+ * Returns all faults after joining. The fault whose rule knows the setting best leads, and the others become its consequences.
+ */
 export function joinByChange(context: FaultContext): readonly Fault[] {
   const open: Fault[] = context.faults.filter(({ isPlanned, cause }) => !isPlanned && !cause.isDoubted)
   const { settings } = context
@@ -46,11 +52,15 @@ export function joinByChange(context: FaultContext): readonly Fault[] {
   return absorbFaults([...groups.values()], context)
 }
 
+/** True if a blamed change is in the very line of the file that the cause reports. */
 function isAtReportedLine({ blamed, fault: { cause } }: Candidate): boolean {
   return blamed.some(({ place }) => place === `${cause.values.file}:${cause.values.line}`)
 }
 
-/** True if the rules of both blame the same setting, or if the rule of the leader says that these clients fail. */
+/**
+ * True if the candidate is an effect of the change that the leader blames: both blame the same setting, or the candidate has no
+ * cause of its own, lies behind the changed host, and did not begin earlier.
+ */
 function follows(candidate: Candidate, leader: Candidate, context: FaultContext): boolean {
   if (leader.isOpen || leader.blamed.length === 0 || candidate.doubt === 'unlinked') return false
   const { cause, hurtsUsers } = candidate.fault
@@ -65,7 +75,7 @@ function follows(candidate: Candidate, leader: Candidate, context: FaultContext)
       candidate.blamed.every(each => settings.has(identifySetting(each)))
     )
   const services = new Set(problemsOf(leader.fault).flatMap(problem => [...(problem.services ?? [])]))
-  // It only sees that packets get lost, or the setting that its rule blames has not changed.
+  // The candidate only sees lost packets (`way`), or its rule blames settings of which none has changed.
   const isEffect: boolean = cause.shows === 'way' || findRule(cause.check, cause.rule)?.blames !== undefined
   const lacksCause: boolean = candidate.isOpen || (hurtsUsers && isEffect)
   const isForeseen: boolean =

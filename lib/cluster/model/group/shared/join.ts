@@ -1,4 +1,8 @@
-/** Joins the pools that fail together and in the same way into one fault, if they share something that the working ones do not. */
+/**
+ * Joins the pools that fail together and in the same way into one fault, if their servers share something that the working ones
+ * do not, such as a subnet or a port. A loss is a fault in which directors lose servers.
+ * Its `location` is where the connections fail: at the `name`, on the network path (`way`), at the `port`, or in the `program`.
+ */
 
 import { isPaused, locateDefect, type Server, splitAddress } from '@lvs/balancers/pools'
 import { networkOf, parseAddress } from '@lvs/host/addresses'
@@ -54,6 +58,7 @@ export function joinSharedCauses(context: FaultContext): readonly Fault[] {
   return uniq(faults.map(fault => joined.get(fault) ?? fault))
 }
 
+/** Groups the losses that have begun together, allowing for the time that their health checks need. */
 function splitByTime(losses: readonly ServerLoss[]): NonEmpty<ServerLoss>[] {
   const leaders = new Map<ServerLoss, ServerLoss>()
   let leader: ServerLoss | undefined
@@ -94,7 +99,7 @@ function merge({ losses, part }: Group, effects: readonly Fault[], context: Faul
 function isSideEffect(fault: Fault, loss: ServerLoss, context: FaultContext): boolean {
   const { directors } = loss
   const fits: boolean = fault.alike.every(({ check, rule, state, shows, host, place, values }) => {
-    // Another director reports that nobody answers ARP.
+    // `holder`: another director reports that nobody answers ARP for the VIP.
     if (shows === 'holder' && state !== 'UNKNOWN') return true
     if (place !== 'VIP' && place !== 'service')
       return (
@@ -111,6 +116,7 @@ function isSideEffect(fault: Fault, loss: ServerLoss, context: FaultContext): bo
 /** Returns the shared part of one kind, such as a subnet, in which a loss lies. */
 type Scope = (loss: ServerLoss) => SharedPart | undefined
 
+/** The most servers in the name of a shared part. That name only serves as a key. */
 const maxNamed: number = 10
 
 const findHost = ({ address }: Server): string => splitAddress(address).host ?? address
@@ -118,7 +124,7 @@ const findPort = ({ address }: Server): string => `${splitAddress(address).port}
 
 /**
  * Returns a function that finds the widest part that the servers of a loss share with the other lost ones, but with no
- * working server. The `losses` have the same directors and the same `manner`, and have begun together.
+ * working server. The `losses` have the same directors and the same `location`, and have begun together.
  */
 function indexParts(losses: NonEmpty<ServerLoss>, context: FaultContext): (loss: ServerLoss) => SharedPart {
   const [{ location, directors }] = losses
@@ -132,7 +138,7 @@ function indexParts(losses: NonEmpty<ServerLoss>, context: FaultContext): (loss:
     return ({ servers }) => {
       const [name, ...more] = new Set(servers.map(findName))
       if (name === undefined || more.length > 0 || working.has(name)) return undefined
-      // Two of many hosts may well die on their own.
+      // Two of many hosts may well die on their own, so a subnet or a port needs three.
       const minHosts: number = kind === 'all' ? 2 : 3
       return new Set(failing.get(name)?.map(findHost)).size < minHosts ? undefined : { kind, name }
     }
@@ -144,7 +150,7 @@ function indexParts(losses: NonEmpty<ServerLoss>, context: FaultContext): (loss:
   return loss => inAll(loss) ?? inSubnet(loss) ?? onPort(loss) ?? onHosts(loss)
 }
 
-/** Returns a function that groups losses by their servers. The largest loss stands for those that have no further server. */
+/** Returns a function that names a loss after its servers. A loss whose servers all belong to a larger one gets that name. */
 function indexServers(
   losses: readonly ServerLoss[],
   identify: (server: Server) => string,

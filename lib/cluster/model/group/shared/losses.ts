@@ -31,7 +31,10 @@ export interface ServerLoss {
 const ofSilence: RegExp =
   /^(?:silent|no-ping|no-host|denied|unreachable|own-drops|no-own-route|no-route-at-router|E[A-Z]+)$/
 
-/** Returns where the connections to the servers fail; undefined unless this problem of a director shows that. */
+/**
+ * Returns where the connections to the servers fail: `name`, `way` (the network path), `port` or `program`.
+ * Undefined unless this problem of a director shows that. `values.failure` lists the failures of the health checks of keepalived.
+ */
 export function findFailureLocation(problem: Problem): FailureLocation | undefined {
   const { rule, place, shows, servers, values } = problem
   if (place !== 'director' || !servers?.size) return undefined
@@ -87,8 +90,8 @@ function isDown(server: Server): boolean {
 }
 
 /**
- * Returns when a fault has begun. HAProxy knows the second in which a server went down, but it forgets that in a reload.
- * The saved occurrences are less exact: they only have the time of the check run.
+ * Returns when a fault has begun: between the last run without it and the first run with it. `seconds` of a server is more exact,
+ * but HAProxy resets it in a reload, so it only counts if it is not later than that first run.
  */
 export function findOnset(
   { cause }: Fault,
@@ -107,6 +110,7 @@ export function findOnset(
     : { from: before, until: first }
 }
 
+/** The assumed time that health checks need to notice a dead server, if the pool does not tell. */
 const usualNoticeSeconds: number = 60
 const slackSeconds: number = 5
 

@@ -31,16 +31,16 @@ export function absorbFaults(groups: readonly NonEmpty<Fault>[], context: FaultC
  */
 export function mergeFaults(members: NonEmpty<Fault>, context: FaultContext): Fault {
   const [first] = members
-  const felt: Fault[] = members.filter(({ hurtsUsers }) => hurtsUsers)
+  const affectingClients: Fault[] = members.filter(({ hurtsUsers }) => hurtsUsers)
   return {
     ...first,
     alike: members.flatMap(({ alike }) => alike),
     consequences: members.flatMap(({ consequences }) => consequences),
     state: worst(members.map(({ state }) => state)),
-    clients: worstImpact(felt) ?? first.clients,
+    clients: worstImpact(affectingClients) ?? first.clients,
     hurting: uniq(members.flatMap(({ hurting: affecting }) => affecting)),
-    hurtsUsers: felt.length > 0,
-    isUnproven: felt.length > 0 && felt.every(({ isUnproven }) => isUnproven),
+    hurtsUsers: affectingClients.length > 0,
+    isUnproven: affectingClients.length > 0 && affectingClients.every(({ isUnproven }) => isUnproven),
     impacts: joinImpacts(
       members.flatMap(({ impacts }) => impacts),
       context,
@@ -48,7 +48,10 @@ export function mergeFaults(members: NonEmpty<Fault>, context: FaultContext): Fa
   }
 }
 
-/** Joins the impacts of several faults. One that a check only expects adds nothing to an outage that a request has shown. */
+/**
+ * Joins the impacts of several faults. One that a check only expects adds nothing to an outage that a request has shown.
+ * `allWebsites` lets the report say "all 5 websites".
+ */
 function joinImpacts(impacts: readonly ClientImpact[], { trees }: FaultContext): ClientImpact[] {
   const allWebsites = new Set(
     trees.flatMap(({ websites }) => websites.flatMap(({ names }) => names[0] ?? [])),

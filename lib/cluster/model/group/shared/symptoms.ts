@@ -33,11 +33,11 @@ const trafficLagMs: number = 60_000
 /** Makes each fault without a known cause a consequence of the first fault that has the same symptoms. */
 export function joinSymptoms(context: FaultContext): readonly Fault[] {
   const { faults } = context
-  const felt: Fault[] = faults.filter(
+  const affectingClients: Fault[] = faults.filter(
     fault => fault.hurtsUsers && !fault.isUnproven && !fault.cause.isDoubted,
   )
-  if (felt.length < 2) return faults
-  const candidates: MergeCandidate[] = felt
+  if (affectingClients.length < 2) return faults
+  const candidates: MergeCandidate[] = affectingClients
     .slice(0, maxFaults)
     .map(fault => describeFault(fault, context))
     .sort((one, other) => rank(other) - rank(one))
@@ -79,6 +79,7 @@ function describeFault(fault: Fault, context: FaultContext): MergeCandidate {
  * Returns undefined if the problem says more than that, such as about a certificate or a database.
  */
 function findAnswer({ traffic, values, clients }: Problem): Symptom['answer'] | undefined {
+  // `namesCause`: the server has explained the failure. `held`: this run only repeats an open alarm.
   if (values.namesCause || traffic?.held) return undefined
   if (clients === 'slow') return 'slow'
   if (traffic !== undefined) {
@@ -89,6 +90,7 @@ function findAnswer({ traffic, values, clients }: Problem): Symptom['answer'] | 
   return hasTrait(values.reason, 'no reply') || hasTrait(values.reason, 'no answer') ? 'none' : undefined
 }
 
+/** Returns the servers that a problem blames: its outliers, or with IPVS and no outlier, all real servers of the pool. */
 function listBlamed({ traffic, servers }: Problem): ReadonlySet<string> {
   if (traffic === undefined) return new Set(servers)
   const { pool, tree } = traffic
@@ -97,14 +99,15 @@ function listBlamed({ traffic, servers }: Problem): ReadonlySet<string> {
   return new Set(blamed.map(({ name, host = name }) => host))
 }
 
+/** True if the candidate has no cause of its own, began together with the leader, and has only symptoms of the leader. */
 function follows(candidate: MergeCandidate, leader: MergeCandidate): boolean {
-  // The user may have lowered the state of one rule.
+  // A CRITICAL fault must not vanish behind a milder symptom. The user may have lowered the state of its rule.
   if (!leader.hasCause && candidate.fault.state === 'CRITICAL' && leader.fault.state !== 'CRITICAL')
     return false
   const isTogether: boolean =
     candidate.onset.from < leader.onset.until && leader.onset.from < candidate.onset.until
   const { servers, about } = leader.fault.cause
-  // A dead back end does not explain the errors of a website that has other ones.
+  // A dead backend does not explain the errors of a website that has other ones.
   const isOfPart: boolean = leader.hasCause && (servers ?? about.pools ?? about.websites) !== undefined
   return (
     !candidate.hasCause &&
