@@ -5,17 +5,17 @@ import { uniq } from 'es-toolkit/array'
 import { findPublicQuestion } from './public-question.ts'
 
 /**
- * A health check that may have `question` and `source`. They only exist if this host has read the file itself.
- * In a description, their absence proves nothing.
+ * A health check that may have `question` (its whole request) and `source`. They only exist if this host has read the file.
+ * The description that a director sends lacks them, so their absence proves nothing.
  */
 export type KnownChecker = DescribedChecker & Pick<Checker, 'question' | 'source'>
 
 const errorStatuses: readonly number[] = Array.from({ length: 200 }, (_, at) => 400 + at)
 
 /**
- * Removes possible secrets from a health check.
- * A path ends with `?` if a part of the request was cut off, so that the monitoring host knows it.
- * People also put headers into the path and the virtual host.
+ * Removes possible secrets from a health check of keepalived. `subject` is the path of HTTP_GET or SSL_GET.
+ * If a part of the request was cut off, the path ends with a bare `?`: `/health?token=1` becomes `/health?`.
+ * That includes a virtualhost with more than a host name, because people also put headers there.
  */
 export function hideInChecker({
   subject,

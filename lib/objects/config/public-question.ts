@@ -26,7 +26,8 @@ export function findPublicQuestion(question: HealthCheckRequest | undefined): Pu
   if (question?.kind !== 'udp') return undefined
   const { payload, reply } = question
   if (payload && !isPublicPayload(payload)) return { kind: 'secret' }
-  // Everybody who sends this payload gets the reply. Without bytes to compare, keepalived ignores the limits too.
+  // The expected reply is no secret: everybody who sends this payload gets it.
+  // Without bytes to compare, keepalived ignores the minimum and maximum length too.
   const expected = reply?.bytes === '' ? { bytes: '', min: 0, max: 0 } : reply
   return { kind: 'udp', payload: payload || Buffer.from(usualUdpPayload).toString('hex'), reply: expected }
 }

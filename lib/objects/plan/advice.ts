@@ -31,10 +31,11 @@ export function adviseServices(
   const marks = unchecked.filter(({ service }) => service.kind === 'fwmark')
   const advice = unchecked.map(virtual => {
     const [own, all] = [free, vips].map(list => list.filter(vip => familyOf(vip) === virtual.service.family))
+    // The guess for each firewall mark is another unused VIP of its family, or else the first VIP of that family.
     const vip = own?.[marks.indexOf(virtual) % own.length] ?? all?.[0]
     return adviseUnchecked(virtual, site.services[virtual.key], vip)
   })
-  // The other VIPs may be those of the firewall marks.
+  // A VIP without a service gets no advice while a firewall mark is unchecked, because it may belong to that mark.
   return unchecked.some(({ service }) => service.kind === 'fwmark')
     ? advice
     : [...advice, ...idle.map(adviseVip)]

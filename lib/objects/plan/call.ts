@@ -119,7 +119,10 @@ export function writeOptions(options: CheckCall['options'], table: OptionTable):
   return Object.entries(options).flatMap(([name, value]) => writeOption(name, table[name] as Option, value))
 }
 
-/** Writes an option as command-line words, with its short form if it has one. */
+/**
+ * Writes an option as command-line words, with its short form if it has one.
+ * The type `count` is an option like -v, `many` is repeatable, and `maybe` only takes an attached value: `--ssl=1.2`.
+ */
 export function writeOption(name: string, option: Option, given: CallOptionValue): string[] {
   const bare = option.short === undefined ? `--${name}` : `-${option.short}`
   if (option.type === 'flag') {

@@ -7,6 +7,7 @@ import { endpointOf, listDirectRequests, listRemoteServers, type VipEndpoint } f
 
 /** Sends each test request to the real servers too, so that the cluster tool sees whether a director or a server is at fault. */
 export function addDirectRequests({ services, hosts }: Plan, site: Site): PlanService[] {
+  // A real server with `isRedundant` is listed under unreachable-hosts in the site file.
   const unreachable = new Set(hosts.flatMap(({ isRedundant, addresses }) => (isRedundant ? addresses : [])))
   return services.map(service => {
     const { tested, call } = service
@@ -16,7 +17,7 @@ export function addDirectRequests({ services, hosts }: Plan, site: Site): PlanSe
     if (tested.block.realServers.some(({ address }) => unreachable.has(address))) return service
     const { port = '', connections = '' } = call.options
     const direct = chooseDirectRequests(tested, endpoint)
-    // A direct request with TLS reads the certificate anyway.
+    // A direct request with TLS reads the certificate anyway, so `false` removes the option --certificate-server.
     const read = direct.realserver && call.options.ssl && { 'certificate-server': false as const }
     const options = dropSwitchedOff({ port, connections, ...direct, ...call.options, ...read })
     return { ...service, call: { ...call, options } }
@@ -32,7 +33,8 @@ export function chooseDirectRequests(
 }
 
 /**
- * Whether the monitoring host can check each real server directly. With NAT, they are in a network behind the directors.
+ * Whether the monitoring host can check each real server directly, and they are at most 32.
+ * With NAT, they are in a network behind the directors.
  * If a health check uses another address or port, the service may not be available at its own.
  */
 function areReachable(servers: readonly DescribedRealServer[]): boolean {

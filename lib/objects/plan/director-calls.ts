@@ -11,8 +11,8 @@ import type { NamedDirector } from './directors.ts'
 const [usualFile] = defaultConfigs
 
 /**
- * The options with which a check on a director finds its keepalived.conf. The entry of the director comes first, then the
- * options for this check, then its description.
+ * The options with which a check on a director finds its keepalived.conf. Its entry in the site file (`given`) comes first,
+ * then the options for this check, then what the director has reported about itself (`description`).
  */
 export function optionsOfFile(
   check: string,

@@ -94,7 +94,7 @@ export function nameDirectors<Source extends DirectorInput>(
       instance.unicastPeers.map(({ value }) => value),
     )
     const address = given.address ?? unicast?.[0] ?? peers?.[0] ?? name
-    // With a copy, a real server at another address has a host of its own, and the names of hosts must stay.
+    // With a copy, the reported addresses are omitted: a real server at one of them has its own host, whose name must stay.
     const own = copy === undefined ? (description?.addresses ?? []) : []
     const isShared = (each: string) => others.some(other => other.description?.addresses.includes(each))
     return {
@@ -120,9 +120,9 @@ export function listPathParts({ config = '' }: SiteDirector): string[] {
 }
 
 /**
- * Chooses the names of the directors: those of the site file, otherwise each router_id, configuration id or file. Samples
- * have the same router_id for all: then the ids count, or the first part of the paths that differs, as in
- * `lvs1/keepalived.conf`.
+ * Chooses the names of the directors: those of the site file, otherwise each router_id, configuration id or file name.
+ * Copied sample files have the same router_id. Then the ids count, or the first part of the paths that differs, as in
+ * `lvs1/keepalived.conf`. A choice that gives the names of an earlier run wins.
  */
 function chooseNames(sources: readonly DirectorInput[], earlier: ReadonlySet<string>): string[] {
   const paths = sources.map(({ given }) => listPathParts(given))
@@ -264,7 +264,7 @@ export function objectName(text: string): string {
 function shorten(name: string, text: string): string {
   if (Buffer.byteLength(name) <= nameBytes) return name
   const end = `-${digest(text)}`
-  // It only takes whole characters.
+  // encodeInto() only writes whole characters.
   const { read } = new TextEncoder().encodeInto(name, new Uint8Array(nameBytes - end.length))
   return `${name.slice(0, read).trimEnd()}${end}`
 }

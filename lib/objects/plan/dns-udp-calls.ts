@@ -1,6 +1,7 @@
 /**
  * Builds the test request for a name server or another UDP service, from the site file or the health checks.
- * A connection alone shows nothing about such a service.
+ * A connection alone shows nothing about such a service. A "question" is the request of a DNS_CHECK or UDP_CHECK.
+ * Its kind is `secret` if its payload may contain a password, and so must not be repeated.
  */
 
 import {
@@ -51,7 +52,7 @@ export function makeDnsOrUdpCall(
   const isUdp: boolean = service.kind === 'fwmark' ? usesUdp(given) : service.protocol === 'UDP'
   // If the site file names the mode, a health check on another port helps too.
   const known: PublicQuestion[] = listQuestions(virtual, given.check === undefined ? port : undefined)
-  // Each name server answers a query about the root.
+  // A virtual server on port 53 counts as a name server even without a usable question: each one answers a query about the root.
   const isNameServer: boolean =
     port === 53 &&
     virtual.block.realServers.length > 0 &&

@@ -50,6 +50,7 @@ function pairServers(alike: readonly ConfiguredService[]): AddressPair[][] {
   )
 }
 
+/** Returns what the IPv4 and the IPv6 twin of a service share: the port or mark, and the virtualhosts of the real servers. */
 function signatureOf({ service, block }: ConfiguredService): string {
   const front = service.kind === 'fwmark' ? `mark ${service.mark}` : `${service.protocol} ${service.port}`
   const names = block.realServers.map(({ checkers }) =>

@@ -1,4 +1,4 @@
-/** Applies the key `hosts` of the site file. */
+/** Applies the key `hosts` of the site file, which has options for the checks of single hosts. */
 
 import { uniq } from 'es-toolkit/array'
 import type { Site } from '#site/site.ts'

@@ -13,6 +13,7 @@ import { callsOf } from './real-server-calls.ts'
 /** The name of the service that checks the agent. It is not `SSH`, because many hosts have such a service already. */
 export const agentServices = { nrpe: 'NRPE', ssh: 'Agent' } as const
 
+/** Plans the service that checks the agent of a host. A service without a `call` always has this meaning. */
 const checkAgent = (host: string, groups: readonly string[] = []): PlanService => ({
   host,
   name: agentServices.nrpe,
@@ -105,6 +106,7 @@ export function compareCopies(
   })
 }
 
+/** Plans the checks that the agent of a real server runs. A director that is a real server has its agent service already. */
 export function servicesOfRealServer(
   { name: host, addresses, isDirector, isUnreachable }: RealServerHost,
   models: readonly DescribedModel[],

@@ -88,7 +88,7 @@ export function listVips(
 ): string[] {
   const balanced = services.flatMap(({ service }) => (service.kind === 'address' ? service.address : []))
   const asked = services.flatMap(service => findAskedVip(service, site) ?? [])
-  // If the directors lose a VIP by mistake, its clients get no answer.
+  // A VIP of the site file is monitored even if no director has it: they may have lost it by mistake.
   const named = [...indexVips(site)].flatMap(([key, { ping = true }]) =>
     ping && parseAddress(key) ? key : [],
   )
@@ -151,7 +151,10 @@ function chooseAgentPort(site: Site): CheckCall['options'] {
   return { port: `${site.nrpe.port}`, ...(site.nrpe.port === 5666 ? {} : { nrpe: true }) }
 }
 
-/** Plans a host for each director, real server and VIP. Throws a `UserError` if two hosts have the same name. */
+/**
+ * Plans a host for each director, real server and VIP. Throws a `UserError` if two hosts have the same name.
+ * `isRedundant` marks a host check that shows no more than other checks: of an unreachable real server, or a VIP without ping.
+ */
 export function planHosts(
   directors: readonly NamedDirector[],
   realServers: readonly RealServerHost[],

@@ -1,4 +1,7 @@
-/** Uses or names the parts of keepalived.conf and the site file for which the six checks have no service. */
+/**
+ * Handles the parts of keepalived.conf and the site file for which the six checks (`objects --classic`) have no service.
+ * The names of websites are added to the certificate checks. All other such parts get a note.
+ */
 
 import { isDeepStrictEqual } from 'node:util'
 import { maxHealthChecks } from '@lvs/checks/options'
@@ -45,7 +48,7 @@ function listWebsites({ websites = {} }: Site): [string, SiteWebsite][] {
   )
 }
 
-/** Returns a note for each part that gets no service. */
+/** Returns a note for each part that gets no service. `health` are the services that repeat the health checks of real servers. */
 export function listUnmonitored(
   { directors, balanced, hosts, services }: Plan,
   health: readonly PlanService[],

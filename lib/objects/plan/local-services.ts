@@ -1,3 +1,4 @@
+/** Finds the services of the site file that are no virtual server, and merges the entries that mean a firewall mark. */
 import { familyOf, formatEndpoint, type Protocol, parseAddress } from '@lvs/host/addresses'
 import { keysOf } from '@lvs/host/data'
 import { parseSiteKey } from '#site/service-key.ts'
@@ -43,8 +44,8 @@ export function toLocalService(
 }
 
 /**
- * Gives each firewall mark the options that the site file has for its address and port.
- * The check only knows those, so its hints use them as the key.
+ * Moves the options of an entry such as `192.0.2.10:80` to the firewall mark that has this address and port.
+ * check_vip_service only knows the address and the port, so its hints tell the user to write that key.
  */
 export function joinMarkEntries(site: Site, balanced: readonly ConfiguredService[]): Site {
   const services = { ...site.services }

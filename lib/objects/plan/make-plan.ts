@@ -47,9 +47,9 @@ import { dropGone, listUnusedOfHosts } from './unused-entries.ts'
 import { callService, endpointOf, lacksSecret } from './virtual-services.ts'
 
 /**
- * Decides what to monitor in a cluster.
+ * Decides what to monitor in a cluster. `written` is the site file. Its mode `classic` stands for the six single checks.
  * The hosts in `earlier`, from an earlier run, keep their names, because history and the user's own objects refer to them.
- * With `isForRun`, the plan may leave the real servers to planLater().
+ * `isForRun`: the plan is for one run of the cluster tool, not for generated files. It may leave real servers to planLater().
  * Throws a `UserError` if two hosts have the same name, or the site file names something that the copies do not have.
  */
 export function makePlan(
@@ -69,16 +69,18 @@ export function makePlan(
   const configured = [...balanced, ...local]
   const virtualServices = [...configured, ...lost]
   const realServers = listRealServers(directors, virtualServices, site, earlier)
-  // A run sees for itself whether the directors have such a VIP.
-  const inner: ReadonlySet<string> = isForRun
+  // A VIP that is only the gateway of real servers need not answer ping. A run sees for itself whether the directors have it.
+  const innerGateways: ReadonlySet<string> = isForRun
     ? new Set()
     : listInnerGateways(directors, virtualServices, site)
   const hosts = planHosts(directors, realServers, virtualServices, site).map(host =>
-    host.kind === 'VIP' && inner.has(host.address) ? { ...host, call: acceptUnreached(host.call) } : host,
+    host.kind === 'VIP' && innerGateways.has(host.address)
+      ? { ...host, call: acceptUnreached(host.call) }
+      : host,
   )
   const vips = hosts.filter(({ kind }) => kind === 'VIP')
   const mismatches = findMismatches(directors, configured, lost, hosts, site)
-  // A change on the directors must not end the monitoring of everything else.
+  // A mismatch only throws with copies of keepalived.conf. A change on the directors must not end all monitoring.
   const mistake = mismatches.find(({ isAboutNames }) => !isAboutNames)
   if (mistake !== undefined && hasOnlyCopies(sources)) throw mistake.refusal
   const modelsOf = indexModels(directors)
@@ -88,15 +90,15 @@ export function makePlan(
   const planServer = (server: RealServerHost) => {
     const own = ownServers.find(({ address }) => server.addresses.includes(address))
     const planned = servicesOfRealServer(server, modelsOf(server.addresses), vipNames, site)
-    // NRPE would need a new command.
+    // A director that is a real server for firewall marks only gets this check by ssh. NRPE would need a new command for it.
     if (planned.length === 0 && isForRun && site.transport === 'ssh')
       return directors.flatMap(director => (director.name === server.name ? checkMarks(director, site) : []))
     return planned.map(service => (own === undefined ? service : allowStandby(service, own.director, site)))
   }
-  // findOverridden() compares these options with each service.
-  const mayWait: boolean = isForRun && site.options.check_lvs_realserver === undefined
+  // With general options for check_lvs_realserver, nothing is deferred: findOverridden() must compare them with each service.
+  const defersRealServers: boolean = isForRun && site.options.check_lvs_realserver === undefined
   const later = new Map(
-    realServers.flatMap(server => (mayWait && !server.isDirector ? [[server.name, server]] : [])),
+    realServers.flatMap(server => (defersRealServers && !server.isDirector ? [[server.name, server]] : [])),
   )
   const planLater: Plan['planLater'] = host => {
     const server = later.get(host)
@@ -111,7 +113,9 @@ export function makePlan(
     ),
     ...directors.flatMap((director, at) => compareCopies(director, directors.slice(at + 1), site)),
     ...realServers.filter(({ name }) => !later.has(name)).flatMap(planServer),
-    ...vips.filter(({ address }) => vipSettings.get(address)?.ping !== false).map(vip => pingVip(vip, inner)),
+    ...vips
+      .filter(({ address }) => vipSettings.get(address)?.ping !== false)
+      .map(vip => pingVip(vip, innerGateways)),
   ]
   const unchecked: ConfiguredService[] = []
   const incomplete: Advice[] = []
@@ -155,7 +159,7 @@ export function makePlan(
     hosts,
     groups: listGroups(hosts, complete, realServers, vips, site),
     services: complete,
-    ...(mayWait && { planLater }),
+    ...(defersRealServers && { planLater }),
     advice: [
       ...adviseServices(unchecked, virtualServices, directors, site),
       ...adviseJoins(virtualServices, realServers),
@@ -168,13 +172,16 @@ export function makePlan(
     notes: [
       ...(site.notes ?? []),
       ...findOverridden(services, site),
-      // The six checks add services first.
+      // For the six checks, planSixChecks() adds these notes, after its own services.
       ...(isClassic || isForRun ? [] : listUnusedOfHosts(hosts, complete, site)),
     ],
   }
 }
 
-/** Adds what the site file has for all services, or for every call of a check. */
+/**
+ * Adds what the site file has for all services, or for every call of a check.
+ * A service without `call` checks the agent itself. One with `command` runs on the agent, and any other on the monitoring host.
+ */
 export function completeService({ call, ...service }: PlanService, site: Site): PlanService {
   const groups = [site.cluster, ...service.groups]
   const { attempts } = site.check
@@ -205,9 +212,14 @@ export function completeService({ call, ...service }: PlanService, site: Site): 
   }
 }
 
-function pingVip({ name: host, address }: PlanHost, inner: ReadonlySet<string>): PlanService {
+function pingVip({ name: host, address }: PlanHost, innerGateways: ReadonlySet<string>): PlanService {
   const call = { check: 'check_vip_ping', options: { hostname: [address] } }
-  return { host, name: 'Ping', groups: [host], call: inner.has(address) ? acceptUnreached(call) : call }
+  return {
+    host,
+    name: 'Ping',
+    groups: [host],
+    call: innerGateways.has(address) ? acceptUnreached(call) : call,
+  }
 }
 
 /**

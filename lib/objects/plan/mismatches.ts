@@ -19,8 +19,10 @@ import {
 import type { Mismatch, PlanHost, PlanService } from './plan.ts'
 
 /**
- * Finds what the site file names, but the cluster does not have.
+ * Finds what the site file names, but the cluster does not have. Each mismatch has the error that the caller may throw.
+ * One with `isAboutNames` only concerns the names of hosts, and never ends the monitoring.
  * @param services those that the directors have
+ * @param lostServices those that only the site file has
  */
 export function findMismatches(
   directors: readonly NamedDirector[],
@@ -67,7 +69,7 @@ export function findMismatches(
 
 /**
  * Throws if the site file names a real server that no director has.
- * Without a configuration file, a failed real server and a removed one look the same.
+ * If a virtual server is only known from the IPVS table (`origin`), a failed real server and a removed one look the same.
  */
 function refuseUnknownServers(named: readonly string[], blocks: readonly ConfiguredService['block'][]): void {
   const known = new Set(addressesOf(blocks.flatMap(serversOf)))

@@ -12,7 +12,7 @@ export interface Offer {
   /** A health check requests a page on this port. */
   readonly isWeb: boolean
   readonly isSmtp: boolean
-  /** The page that each real server is asked for, with the same host name. */
+  /** The page that each real server is asked for, with the same host name. Its `subject` is the path, without secrets. */
   readonly page: DescribedChecker | undefined
   /** The host names of the VIP, which its certificates must have. */
   readonly names: readonly string[]

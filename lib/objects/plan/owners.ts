@@ -1,4 +1,7 @@
-/** Plans the services that own the faults of single pools and real servers. All of them share one answer of each director. */
+/**
+ * Plans the services for single pools and real servers. Each one "owns" its faults: only it notifies about them.
+ * They run check_ipvs_drift --remote on the monitoring host, and share one answer of each director.
+ */
 
 import { maxHealthChecks, poolThresholds } from '@lvs/checks/options'
 import { formatEndpoint, formatService, parseAddress } from '@lvs/host/addresses'
@@ -69,13 +72,16 @@ function completeThresholds(own: SiteOptions, { options }: Site): CheckCall['opt
   return { ...warnBelowHalf(all), ...all }
 }
 
-/** Returns the default threshold of a pool, unless the options have one for WARNING. */
+/**
+ * Returns the default threshold of a pool, unless the options have one for WARNING.
+ * It warns if less than 50 % of the real servers are up, or at the CRITICAL threshold if that is higher.
+ */
 export function warnBelowHalf({
   warning,
   critical,
-  'up-warning': number,
+  'up-warning': upWarning,
 }: CheckCall['options']): CheckCall['options'] {
-  if ((warning ?? number) !== undefined) return {}
+  if ((warning ?? upWarning) !== undefined) return {}
   return { warning: critical !== undefined && Number.parseFloat(`${critical}`) > 50 ? critical : '50:' }
 }
 
@@ -102,17 +108,18 @@ export function planHealthChecks(
     const addresses: string[] = listServerAddresses(host, site).filter(each => byAddress.has(each))
     if (host.kind === 'VIP' || addresses.length === 0) return []
     const own: Member[] = addresses.flatMap(address => byAddress.get(address) ?? [])
+    // `isRedundant` marks a real server that the monitoring host cannot reach.
     const asked: Member[] = host.isRedundant ? [] : own
     const commands = (onHost.get(host.name) ?? []).flatMap(({ call, command }) =>
       call?.check === 'check_lvs_realserver' ? (command ?? []) : [],
     )
-    const port: number = findOwnPort(host.name, site) ?? site.nrpe.port
+    const port: upWarning = findOwnPort(host.name, site) ?? site.nrpe.port
     const options: CheckCall['options'] = {
       realserver: addresses,
       'health-check': uniq(
         asked.flatMap(member => listHealthChecks(member, commands.length > 0, site)),
       ).slice(0, maxHealthChecks),
-      // Each is a process on the real server, and the first ones mostly show the cause.
+      // The NRPE commands that may show the cause. Each costs a process on the real server, and the first three mostly suffice.
       nrpe: commands.slice(0, 3),
       ...(commands.length > 0 && port !== nrpePort && { 'nrpe-port': `${port}` }),
     }
@@ -143,19 +150,23 @@ function listHealthChecks({ virtual, server }: Member, hasAgent: boolean, site: 
       ? writeHealthCheck(checker, formatEndpoint(server.address, checker.port), hasRoles)
       : [],
   )
-  const port: number = findServedPort(server, endpointOf(virtual, given)?.port ?? server.port ?? 0)
+  const port: upWarning = findServedPort(server, endpointOf(virtual, given)?.port ?? server.port ?? 0)
   const isTcp: boolean =
     (virtual.service.kind === 'fwmark' ? given?.port !== undefined : virtual.block.protocol === 'TCP') &&
     port > 0 &&
     !usesUdp(given ?? {})
-  // A service may only listen on the VIP. The agent shows that, and without any health check nothing else sees a failure.
+  // A service may only listen on the VIP, so that a plain connection fails. It is only tried if the agent can show that,
+  // or if no health check would see a failure.
   const mayConnect: boolean = isTcp && (hasAgent || server.checkers.length === 0)
   return repeated.length === 0 && mayConnect
     ? [`TCP_CHECK ${formatEndpoint(server.address, port)}`]
     : repeated
 }
 
-/** @param hasRoles each page may fail on purpose, on a server with another role */
+/**
+ * Writes one value of --health-check, or none if the monitoring host cannot repeat this health check.
+ * @param hasRoles each page may fail on purpose, on a server with another database role
+ */
 function writeHealthCheck(checker: DescribedChecker, endpoint: string, hasRoles: boolean): string[] {
   const { type, subject = '?', virtualHost = '', acceptedErrors = [] } = hideInChecker(checker)
   const question = findQuestion(checker)
@@ -165,7 +176,7 @@ function writeHealthCheck(checker: DescribedChecker, endpoint: string, hasRoles:
   if (type === 'TCP_CHECK' || type === 'SMTP_CHECK') return [`${type} ${endpoint}`]
   if (!asksForPage(checker)) return []
   const isRange: boolean = acceptedErrors.every((status, at) => status === Number(acceptedErrors[0]) + at)
-  // The directors judge a page with a secret, and the role of a server.
+  // A path that ends with a bare `?` has lost a secret. Only the directors can judge such a page, or the role of a server.
   if (subject.endsWith('?') || !isRange || hasRoles || findAskedRole(subject) || asksForActiveVault(subject))
     return [`TCP_CHECK ${endpoint}`]
   const errors: string = acceptedErrors.length === 0 ? '' : ` ${acceptedErrors[0]}-${acceptedErrors.at(-1)}`
@@ -173,8 +184,9 @@ function writeHealthCheck(checker: DescribedChecker, endpoint: string, hasRoles:
 }
 
 /** The number of attempts of these services never grows beyond this, whatever delay_loop is. */
-const maxAttempts: number = 10
+const maxAttempts: upWarning = 10
 
+/** Plans one service with check_ipvs_drift --remote. `subject` has the options that select its pool or real server. */
 function planRemote(
   host: string,
   name: string,
@@ -194,11 +206,11 @@ function planRemote(
     ...subject,
   }
   // After a restart or a lost link, a director needs a round of health checks until its table is right.
-  const settling: number = findMax(
+  const settling: upWarning = findMax(
     servers.flatMap(({ checkers }) => checkers),
     ({ delayLoop = 0, retry = 0, delayBeforeRetry = 0 }) => delayLoop + retry * delayBeforeRetry,
   )
-  const needed: number = Math.ceil((settling + interval / 4) / retry) + 1
+  const needed: upWarning = Math.ceil((settling + interval / 4) / retry) + 1
   const call: CheckCall = { check: 'check_ipvs_drift', mode: 'remote', options }
   return {
     ...completeService({ host, name, groups: [], call }, site),
@@ -209,7 +221,7 @@ function planRemote(
 
 /** Writes a director as `NAME=ADDRESS:PORT`, without the parts that are not needed. */
 export function writeDirector({ name, address }: NamedDirector, site: Site): string {
-  const port: number = findOwnPort(name, site) ?? site.nrpe.port
+  const port: upWarning = findOwnPort(name, site) ?? site.nrpe.port
   const place: string = port === nrpePort ? address : formatEndpoint(address, port)
   return name === address ? place : `${name}=${place}`
 }

@@ -1,3 +1,7 @@
+/**
+ * Builds the calls of check_lvs_realserver for one real server, from the virtual servers that forward to it.
+ * A "target" is one service as it arrives there: its forwarding method, its VIP, and the address of the server (`rip`).
+ */
 import { type ForwardedService, targetsOfModel } from '@lvs/checks/facts'
 import { addressesOf, familyOf, formatService, isInSubnet } from '@lvs/host/addresses'
 import {
@@ -85,7 +89,8 @@ export function callsOf(
     // With NAT, the VIPs are not on the real server.
     if (port.length === 0) return []
     const gateways = gatewaysOf(uniq(own.flatMap(({ rip }) => rip ?? [])), models)
-    // A VIP of clients need not be the gateway. The check rules out SNAT by a connection, but only knows its own port.
+    // A nearby VIP need not be the gateway, if the directors use SNAT. The check tests that with a connection to the VIP, but
+    // it only knows its own port. So it gets no --gateway if all these VIPs serve clients on another port.
     const tcpPort = port.find(each => !each.includes('/'))
     const isUnprovable = (vip: string) => vipPorts.has(vip) && `${vipPorts.get(vip)}` !== tcpPort
     const gateway = gateways.every(isUnprovable) ? [] : gateways

@@ -1,4 +1,7 @@
-/** Adds to the plan what the six checks need to notify by themselves, with one owner for each fault. */
+/**
+ * Adds to the plan what the six single checks need to notify without the cluster tool (`lvs-checks objects --classic`).
+ * Each fault has one "owner": the only service that notifies about it.
+ */
 
 import { isSelected, poolsCommand, serviceFilter } from '@lvs/checks/options'
 import { addressesOf } from '@lvs/host/addresses'
@@ -28,12 +31,15 @@ export interface SixChecksPlan extends Plan {
   readonly commands: readonly PlanService[]
 }
 
-/** @throws UserError */
+/**
+ * Adds a service for each pool and each real server, and the NRPE commands that they need. Throws a `UserError`.
+ * A service without `call` checks NRPE itself. One with `command` runs on the agent, and any other on the monitoring host.
+ */
 export function planSixChecks(base: Plan, site: Site): SixChecksPlan {
   const plan: Plan = { ...base, services: addWebsites(base.services.map(nameCommand), site) }
   const balanced: ConfiguredService[] = plan.balanced.filter(service => isWatched(service, site))
   const pools: PlanService[] = planPools(plan, balanced, site)
-  const hasPools: boolean = pools.length <= maxPools
+  const hasPoolServices: boolean = pools.length <= maxPools
   const health = new Map(planHealthChecks(plan, balanced, site).map(service => [service.host, service]))
   const { interval, retry, attempts } = site.check
   const services = plan.services.map((service): PlanService => {
@@ -44,7 +50,7 @@ export function planSixChecks(base: Plan, site: Site): SixChecksPlan {
     const added =
       call.check === 'check_lvs_realserver' && !call.options.config
         ? expectations
-        : chooseOptions(call, host, plan, hasPools, site)
+        : chooseOptions(call, host, plan, hasPoolServices, site)
     // The options of the site file win, and keep their place.
     const options = { ...call.options, ...added, ...call.options }
     const own = {
@@ -63,7 +69,12 @@ export function planSixChecks(base: Plan, site: Site): SixChecksPlan {
     }
   })
   const tooMany = `the cluster has more than ${maxPools} pools, so IPVS table reports them together, and its perfdata has their sums`
-  const all = [...services, ...health.values(), ...(hasPools ? pools : []), ...checkSingleCopy(plan, site)]
+  const all = [
+    ...services,
+    ...health.values(),
+    ...(hasPoolServices ? pools : []),
+    ...checkSingleCopy(plan, site),
+  ]
   const balancing = new Set(plan.balanced.flatMap(({ block }) => addressesOf(block.realServers)))
   const unknownServers: string[] = Object.entries(site['real-servers']).flatMap(([name, addresses]) =>
     hasNamed(plan.hosts, name) ? [] : `${name} (${addresses.join(', ')})`,
@@ -82,7 +93,7 @@ export function planSixChecks(base: Plan, site: Site): SixChecksPlan {
       ...plan.notes,
       ...describeUnused({ 'real-servers': unknownServers }),
       ...listUnusedOfHosts(plan.hosts, all, site),
-      ...(hasPools ? [] : [tooMany]),
+      ...(hasPoolServices ? [] : [tooMany]),
       ...listUnmonitored(plan, [...health.values()], site),
     ],
   }
@@ -115,7 +126,7 @@ function nameCommand(service: PlanService): PlanService {
 function planShortNames(services: readonly PlanService[], { cluster }: Site): PlanService[] {
   const check = 'check_lvs_realserver'
   const ofServers: PlanService[] = services.filter(({ call }) => call?.check === check)
-  // A host may belong to a second cluster.
+  // Only the cluster with the default name gets the shortest name, because a host may belong to a second cluster.
   const first: PlanService[] =
     cluster === emptySite.cluster ? groupAlike(ofServers, ({ host }) => host).map(([one]) => one) : []
   return [
@@ -140,19 +151,19 @@ function chooseOptions(
   { check, options }: CheckCall,
   host: string,
   { directors }: Plan,
-  hasPools: boolean,
+  hasPoolServices: boolean,
   site: Site,
 ): CheckCall['options'] {
-  if (check === 'check_lvs_director') return hasPools ? { 'ignore-empty-pools': true } : {}
+  if (check === 'check_lvs_director') return hasPoolServices ? { 'ignore-empty-pools': true } : {}
   if (check === 'check_vip_conflict') return chooseConflictOptions(directors, site)
   if (check !== 'check_ipvs_drift') return {}
-  // The counters would move the labels of these options, or need root with them.
+  // --counters is only added without these options: it would move their perfdata labels, or need root with them.
   const hasOwnLabels: boolean = Object.keys({
     ...site.options[check],
     ...findHostOptions(host, check, site),
   }).some(name => /^(?:per-|counters|ignore|virtual-server)|-(?:warning|critical)$/.test(name))
   return {
-    ...(hasPools ? { 'only-differences': true } : warnBelowHalf(options)),
+    ...(hasPoolServices ? { 'only-differences': true } : warnBelowHalf(options)),
     ...(!hasOwnLabels && { counters: true }),
   }
 }

@@ -77,7 +77,7 @@ export function listUnusedOfHosts(
   ]
 }
 
-/** @param unused the names that the cluster lacks, by their settings */
+/** Returns one note for each setting. `unused` has the names that the cluster lacks, by their settings. */
 export function describeUnused(unused: Readonly<Record<string, readonly string[]>>): string[] {
   return Object.entries(unused).flatMap(([setting, names]) =>
     names.length === 0

@@ -1,4 +1,9 @@
-/** Builds the call of check_vip_service for each service, from its health checks and the site file. */
+/**
+ * Builds the call of check_vip_service for each service, from its health checks and the site file.
+ * `given` is the entry of the service in the site file, and `chosen` are its options together with the general ones.
+ * An "offer" is what the health checks of all real servers request. The `subject` of its page is a path without secrets:
+ * it ends with a bare `?` if a part was cut off, and `…` (`omission`) stands for hidden segments. `false` removes an option.
+ */
 
 import { tcpOptions } from '@lvs/checks/options'
 import { formatEndpoint, isLoopbackAddress } from '@lvs/host/addresses'
@@ -16,7 +21,8 @@ import { isSecretOption } from './secret-options.ts'
 /** The HTTP statuses to keep accepting if `expect` is set, which replaces the rule that each status below 400 is valid. */
 const usualStatuses: readonly number[] = [200, 204, 301, 302, 303, 307, 308]
 
-const refusals: readonly number[] = [400, 401, 403, 404]
+/** The statuses with which a server may refuse a request that lacks the secret of the health check. */
+const refusalStatuses: readonly number[] = [400, 401, 403, 404]
 
 const impliesTls: readonly string[] = ['ssl', 'sni', 'certificate', 'ca-cert', 'client-cert']
 
@@ -43,9 +49,12 @@ export function callService(
   given: SiteService = {},
   general: SiteOptions = {},
 ): CheckCall | undefined {
-  const context = makeDnsOrUdpCall(service, endpoint, given, general)
-  if (context !== undefined)
-    return { ...context, options: { ...chooseTargets(service, endpoint, given), ...context.options } }
+  const dnsOrUdpCall = makeDnsOrUdpCall(service, endpoint, given, general)
+  if (dnsOrUdpCall !== undefined)
+    return {
+      ...dnsOrUdpCall,
+      options: { ...chooseTargets(service, endpoint, given), ...dnsOrUdpCall.options },
+    }
   const isTcp: boolean = service.service.kind === 'fwmark' || service.block.protocol === 'TCP'
   return isTcp && given.check !== 'udp' ? callOverTcp(service, endpoint, given, general) : undefined
 }
@@ -142,7 +151,7 @@ export function callOverTcp(
     const sni = chosen.sni ?? name
     const hasTls: boolean = offer.hasTls || impliesTls.some(option => chosen[option])
     const tls: SiteOptions = {
-      // If only the port suggests TLS, the handshake may need a name that is unknown. So it must not decide.
+      // If only the port suggests TLS, the request just connects: a handshake may need a name that is unknown, and then fail.
       ...(hasTls && { ssl: true }),
       ...watchCertificates(service, endpoint, given, chosen, { offer, name: sni, withVip: !hasTls }),
       ...(sni && { sni }),
@@ -156,7 +165,7 @@ export function callOverTcp(
         // A pool may consist of replicas.
         ...(isDerived && how === 'redis' && { 'read-only': true }),
         ...general,
-        // The login of all services is not for those without one.
+        // A general --auth-file only applies to a protocol that the site file has chosen, except SMTP.
         ...((protocol === undefined || protocol === 'smtp' || isDerived) && { 'auth-file': false }),
         hostname: vip,
         ...(protocol && { protocol }),
@@ -195,8 +204,8 @@ export function callOverTcp(
 export const maxCertified = { servers: 200, names: 20 } as const
 
 /**
- * Returns the options that watch the certificates of the VIP and of each real server.
- * Their issuers renew them a month before they expire, or when a third of their time is left.
+ * Returns the options that watch the certificates of the VIP and of each real server: WARNING at 14 days, CRITICAL at 7.
+ * Their issuers renew them earlier: a month before they expire, or when a third of their time is left.
  * `name` is the host name that the request itself verifies. `withVip`: the request reads no certificate.
  */
 function watchCertificates(
@@ -217,11 +226,11 @@ function watchCertificates(
   const isVerified: boolean =
     name !== undefined || chosen['verify-cert'] === true || chosen['no-verify'] !== undefined
   // The websites of a proxy have their own requests, which verify their names. Kubernetes has a CA of its own.
-  const unnamed: string =
+  const optionWithoutName: string =
     block.realServers.length === 0 || given.check === 'kubernetes' ? 'no-verify' : 'any-name'
   return {
     certificate: '14,7',
-    ...(!isVerified && { [unnamed]: true }),
+    ...(!isVerified && { [optionWithoutName]: true }),
     ...(all.length > 0 && { 'certificate-server': [all.slice(0, maxCertified.servers).join()] }),
     ...(others.length > 0 && { 'certificate-name': others.slice(0, maxCertified.names) }),
   }
@@ -234,7 +243,7 @@ function watchCertificates(
 function acceptErrors(offer: Offer, own: SiteOptions): CheckCall['options'] {
   const errors: readonly number[] = uniq([
     ...(offer.page?.acceptedErrors ?? []),
-    ...(lacksSecret(offer, own) && !hasLogin(own) ? refusals : []),
+    ...(lacksSecret(offer, own) && !hasLogin(own) ? refusalStatuses : []),
   ])
   if (errors.length === 0 || own.url !== undefined || own.onredirect !== undefined) return {}
   return { expect: [...errors, ...usualStatuses].join() }

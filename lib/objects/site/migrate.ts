@@ -12,7 +12,7 @@ export function migrateSite(site: Json): unknown {
   const options: Json = site?.options
   if (typeof options !== 'object' || options === null) return site
   const migrated = { ...site, options: { ...options } }
-  // Before the key `transport`, this option has chosen ssh.
+  // An old file has no key `transport`, and chooses ssh with this option.
   if (options.check_lvs_cluster?.ssh === true) migrated.transport ??= 'ssh'
   for (const { check, from, to } of renamedRules) {
     const states: unknown = options[check]?.state

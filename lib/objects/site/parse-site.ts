@@ -1,3 +1,4 @@
+/** Parses the site file, the YAML file in which the user describes a cluster. Each error names its line and its likely cause. */
 import { dirname } from 'node:path'
 import { orderBy } from '@lvs/host/data'
 import { fix, type Hint, inspect } from '@lvs/host/findings'
@@ -42,8 +43,8 @@ import { UserError } from './user-error.ts'
 const maxNotes = 5
 
 /**
- * Reads a site file, and skips invalid settings that no check result depends on.
- * Throws a `UserError` that begins with the place in the file.
+ * Reads a site file. Invalid settings that no check result depends on are skipped, and listed in `notes` with doubtful values.
+ * For any other mistake, it throws a `UserError` that begins with the place in the file.
  */
 export function parseSite(text: string, file: string, reader: SiteReader): Site {
   const yaml: string = replaceOddSpaces(text)
@@ -105,6 +106,7 @@ function formatNote({ message, hint = [] }: UserError): string {
   return [message, ...hint.map(formatAction)].join('. ')
 }
 
+/** Moves the `traffic` thresholds of websites and services to `trafficEntries`. An entry with nothing else is removed. */
 function moveTraffic(site: Site): Site {
   const websites = separateTraffic(site.websites)
   const services = separateTraffic(site.services)

@@ -47,8 +47,9 @@ export function coerceSiteValue(
   path: Path,
   context: SiteContext,
 ): unknown {
-  // With an alias, a value can contain itself.
+  // The recursion ends where the schema ends, because with an alias, a value can contain itself.
   if (shape === undefined) return value
+  // Only the value of an option of a check has several possible types in the schema.
   if (shape.anyOf !== undefined) return adaptOption(value, path, context)
   const text: string | undefined = typedText(value)
   if (shape.type === 'array' && (text !== undefined || Array.isArray(value)))
@@ -69,6 +70,7 @@ export function coerceSiteValue(
 function splitItems(item: unknown, { pattern, allOf = [] }: SiteSchemaNode = {}): unknown[] {
   if (typeof item !== 'string' || !item.includes(',')) return [item]
   const patterns: string[] = [pattern, ...allOf.map(node => node.pattern)].flatMap(each => each ?? [])
+  // The sample text shows whether the patterns of an item allow a comma.
   if (patterns.every(pattern => new RegExp(pattern).test('a=b,c'))) return [item]
   return item.split(',').map(part => part.trim())
 }
@@ -105,7 +107,7 @@ function resolveLocal(text: string, path: Path, { folder, home, doubt }: SiteCon
   if (rest !== undefined || text.startsWith('~'))
     doubt(path, 'write the full path: the home directory differs for the user of the monitoring system')
   if (rest !== undefined) return home === undefined ? text : home + rest
-  // A director is named after the parts of `config` as they were typed.
+  // The `config` of a director stays as it was typed, because the director may be named after a part of this path.
   const isKept: boolean =
     text === '' || text.startsWith('/') || (path[0] === 'directors' && path[2] === 'config')
   return isKept ? text : resolve(folder, text)
@@ -130,7 +132,7 @@ interface OptionTarget {
 
 const service: OptionTarget = { tables: [httpOptions, tcpOptions, dnsOptions, udpOptions], isLocal: true }
 const hostCheck: OptionTarget = { tables: [directorOptions, realServerOptions], isLocal: true }
-const receivers = new Map<unknown, OptionTarget>([
+const optionTargets = new Map<unknown, OptionTarget>([
   ['check_vip_service', service],
   ['check_vip_ping', { tables: [pingOptions], isLocal: true }],
   ['check_lvs_director', { tables: [directorOptions], isLocal: false }],
@@ -149,7 +151,7 @@ function adaptOption(value: unknown, path: Path, context: SiteContext): unknown 
   const [section] = path
   const check = path.at(-2) === 'pool' ? 'check_ipvs_drift' : path.at(-2)
   const other: OptionTable | undefined = context.otherChecks?.get(check)
-  const ofCheck = other === undefined ? receivers.get(check) : { tables: [other], isLocal: true }
+  const ofCheck = other === undefined ? optionTargets.get(check) : { tables: [other], isLocal: true }
   const receiver = section === 'host-check' ? hostCheck : check === 'options' ? service : ofCheck
   const name = String(path.at(-1))
   const tables: readonly OptionTable[] = [...(receiver?.tables ?? []), commonOptions]
@@ -175,7 +177,10 @@ function adaptOption(value: unknown, path: Path, context: SiteContext): unknown 
   return Array.isArray(value) ? value.map(adaptOne) : adaptOne(value)
 }
 
-/** Reads the value of an option as on or off. Returns undefined if it is a text or a number for this option. */
+/**
+ * Reads the value of an option as on or off. Returns undefined if it is a text or a number for this option.
+ * The type `maybe` is an option with an optional value, and `count` one like -v.
+ */
 function readSwitch(value: unknown, option: Option | undefined): boolean | undefined {
   const text: string = typedText(value) ?? ''
   if (option?.type === 'flag') return readYesOrNo(text)

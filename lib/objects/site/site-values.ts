@@ -1,4 +1,7 @@
-/** The kinds of values in a site file. Each may reach a generated file, so each allows only what the writers can escape. */
+/**
+ * The kinds of values in a site file. Each may reach a generated file, so each allows only what the writers can escape.
+ * `format` tells the reader of the file how to convert a typed value, such as `30s`, and which notes of `doubtText` apply.
+ */
 
 import { explainLongName, parseAddress, parseHost } from '@lvs/host/addresses'
 import * as z from 'zod'
@@ -56,7 +59,9 @@ function isNetwork(each: string): boolean {
 export const link = text.meta({ format: 'link' })
 export const remoteDirectory = text.meta({ format: 'folder' })
 
-/** Returns a note if a text is doubtful for its format. The text is used anyway: it may work, and a release has accepted it. */
+/**
+ * Returns a note if a text is doubtful for its format. The text is used anyway: it may work, and existing files must stay valid.
+ */
 export function doubtText(format: string | undefined, each: string): string | undefined {
   switch (format) {
     case 'reference':

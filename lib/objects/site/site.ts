@@ -24,7 +24,7 @@ const interval = seconds.describe('Seconds between two checks.')
 const retry = seconds.describe('Seconds between two checks after the first failure.')
 const attempts = z.number().int().min(1).max(100).describe('Failed checks before an alarm.')
 
-const question = z.strictObject({
+const notifySettings = z.strictObject({
   contacts: contacts
     .refine(({ users, groups }) => users.length + groups.length > 0, 'expected a user or a group')
     .optional()
@@ -177,8 +177,8 @@ export const siteSchema = z.strictObject({
   alarms: z.enum(['checks', 'cluster']).optional().describe('Obsolete: write mode instead.'),
   notify: z
     .strictObject({
-      clients: question.optional().describe('For the service Clients: do clients get their service?'),
-      redundancy: question
+      clients: notifySettings.optional().describe('For the service Clients: do clients get their service?'),
+      redundancy: notifySettings
         .optional()
         .describe('For the service Redundancy: is anything broken that does not affect clients yet?'),
       grace: z
@@ -272,7 +272,7 @@ export type Site = z.output<typeof siteSchema> & {
   readonly trafficEntries?: TrafficEntries
 }
 /** The settings in the site file for the notifications of one service of the cluster. */
-export type SiteNotifySettings = z.output<typeof question>
+export type SiteNotifySettings = z.output<typeof notifySettings>
 
 /** The settings of a site without a site file. */
 export const emptySite: Site = siteSchema.parse({})

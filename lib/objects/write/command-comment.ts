@@ -1,3 +1,4 @@
+/** Writes the comment above a generated command of Nagios or Icinga 2. */
 import type { AnyMode, Check } from '@lvs/checks/runtime'
 
 const ownHost: string =
@@ -17,6 +18,7 @@ const limits: Readonly<Record<string, string>> = {
 
 /**
  * The sentences of the comment above a command: what it checks, and what it leaves out.
+ * `hostCheckLimit` of a mode says what it leaves out with -H, when it only probes a host from outside.
  * @param hasAddress the command line passes the address of the host
  */
 export function describeCommand(check: Check, mode: AnyMode, hasAddress: boolean): string[] {

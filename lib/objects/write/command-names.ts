@@ -10,7 +10,10 @@ import {
   writeOption,
 } from '#plan/call.ts'
 
-/** Converts a call into custom variables for the CheckCommand that icinga2-commands.ts generates. */
+/**
+ * Converts a call into custom variables for the CheckCommand that icinga2-commands.ts generates.
+ * The type `count` is an option like -v, `many` is repeatable, and `maybe` has an optional value.
+ */
 export function icingaVariables(call: CheckCall, check: CallableCheck): Record<string, CallOptionValue> {
   const mode = modeOf(check, call.mode)
   return Object.fromEntries(

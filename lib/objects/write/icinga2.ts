@@ -29,7 +29,11 @@ import {
   toClusterHost,
 } from './share-services.ts'
 
-/** Renders the objects as apply rules for Icinga 2. They use the commands of the package, or the plain ones. */
+/**
+ * Renders the Icinga 2 file for the six checks, with apply rules. They use the commands of the package, or the plain ones.
+ * A service without `call` checks NRPE itself, and one with `command` runs through NRPE.
+ * A service does not notify while its `owner` (which reports a failed real server) alarms, or NRPE of one of its `agents` fails.
+ */
 export function renderClassicIcinga2(plan: SixChecksPlan, site: Site, checks: Checks): string {
   const prefix: string = prefixOf(site)
   const { vips = [], servers = [] } = Object.groupBy(
@@ -71,13 +75,15 @@ export function renderClassicIcinga2(plan: SixChecksPlan, site: Site, checks: Ch
     ).replace(' {', ' to Service {')
   const [isAgent, isOwner] = ['NRPE', healthService].map(name => `service.name == "${name}"`)
   const directors = new Set(namesOf(plan.directors))
-  const hasChain = (host: string): boolean => !directors.has(host) && !hasService(host, 'NRPE', site)
+  // The dependencies of a real server are a chain: host, owner, NRPE, the others. On a director, the chain would let a failed
+  // real server silence all services, and an NRPE service of the user must get no parent.
+  // On such hosts, only the real server checks depend on the owner.
+  const usesChain = (host: string): boolean => !directors.has(host) && !hasService(host, 'NRPE', site)
   const listOwned = (isChained: boolean): string =>
     literal(
-      uniq(plan.services.flatMap(({ host, owner }) => (owner && hasChain(host) === isChained ? host : []))),
+      uniq(plan.services.flatMap(({ host, owner }) => (owner && usesChain(host) === isChained ? host : []))),
     )
   const hasOwner = `host.name in ${listOwned(true)}`
-  // On a director, the chain would let a failed real server silence all services. A service NRPE of the user gets no parent.
   const isOwned = `match("Real server *", service.name) && host.name in ${listOwned(false)}`
   const agentIsUp: string[] = [
     'parent_service_name = "NRPE"',
@@ -85,18 +91,18 @@ export function renderClassicIcinga2(plan: SixChecksPlan, site: Site, checks: Ch
     'disable_checks = true',
   ]
   const generated: Plan = omitExisting(plan, site)
-  // In Icinga 2.13, the NRPE of another director would be enough. But each parent must be reachable,
-  // so the service also depends on one that this NRPE makes unreachable, whatever its state is.
+  // In Icinga 2.13, one available parent is enough, such as the NRPE of another director. But each parent must be reachable.
+  // So the service also depends on a service behind this NRPE, in any state: that becomes unreachable if this NRPE fails.
   const dependOnAgent = ({ host, name }: PlanService, agent: string): string[] => {
     const child: string = `host.name == ${icingaString(host)} && service.name == ${icingaString(name)}`
     const parentHost: string = assign('parent_host_name', agent)
-    const behind = generated.services.find(each => each.host === agent && each.command && !each.owner)
+    const behindAgent = generated.services.find(each => each.host === agent && each.command && !each.owner)
     return [
       renderDependency(`nrpe-${agent}`, child, [parentHost, ...agentIsUp]),
-      behind &&
+      behindAgent &&
         renderDependency(`behind-nrpe-${agent}`, child, [
           parentHost,
-          assign('parent_service_name', behind.name),
+          assign('parent_service_name', behindAgent.name),
           'states = [ OK, Warning, Critical, Unknown ]',
         ]),
     ].filter(dependency => dependency !== undefined)
@@ -115,7 +121,8 @@ export function renderClassicIcinga2(plan: SixChecksPlan, site: Site, checks: Ch
     '// Services\n',
     ...shareServices(generated, site, checks).map(renderService),
     `// In Icinga 2.13, one available parent is enough. So the dependencies are a chain: host, ${healthService}, NRPE, the others.\n`,
-    // After the return of a real server, its directors need a moment. A hard state would notify at once.
+    // The owner is not checked while its host is down. After the return of a real server, its directors need a moment,
+    // and a hard state would notify at once.
     renderDependency('host', `(${isOwner} || ${isAgent} && !(${hasOwner}))`, [
       'states = [ Up ]',
       `disable_checks = (${isOwner})`,

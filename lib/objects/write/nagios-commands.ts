@@ -32,10 +32,14 @@ export function splitAddress(
   return { address, rest: { ...call, options } }
 }
 
-/** Only a service has a value for the last macro. */
+/** Tells a check whether Nagios runs it for a host or for a service: only a service has a value for the last macro. */
 const serviceOf: string = "--service-of '$HOSTADDRESS$,$HOSTSTATEID$,$SERVICESTATEID$'"
 
-/** @param isHostCheck its name says that it only tests whether the host is up, so a service may use it too */
+/**
+ * Renders one command. A mode with `hostCheckLimit` only probes a host from outside if it gets an address.
+ * A service with that command would be OK without checking anything, so --service-of prevents that.
+ * @param isHostCheck its name says that it only tests whether the host is up, so a service may use it too
+ */
 export function renderCommand(
   check: Check,
   mode: AnyMode,

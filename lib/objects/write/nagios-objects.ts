@@ -108,7 +108,10 @@ export function listNotes({ notes, notesUrl }: PlanService): Directives {
   return { notes: notes && nagiosText(notes), notes_url: notesUrl && nagiosText(macroFree(notesUrl)) }
 }
 
-/** Renders a call as `COMMAND!WORDS`. The address is not among the words, because the command takes that of the host. */
+/**
+ * Renders a call as `COMMAND!WORDS`. The address is not among the words, because the command takes that of the host.
+ * A mode with `hostCheckLimit` then only tests whether the host is up, and uses the command that says so.
+ */
 export function renderNagiosCall(
   call: CheckCall,
   checks: Checks,

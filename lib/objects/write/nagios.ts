@@ -28,8 +28,9 @@ import {
 } from './share-services.ts'
 
 /**
- * Renders all Nagios objects as one file.
- * Its commands have names of their own, so it works with and without those of the package.
+ * Renders all Nagios objects for the six checks as one file. Its commands have names of their own, so it works with and
+ * without those of the package. A service without `call` checks NRPE itself, and one with `command` runs through NRPE.
+ * A service does not notify while its `owner` (which reports a failed real server) alarms, or NRPE of one of its `agents` fails.
  */
 export function renderClassicNagios(plan: SixChecksPlan, site: Site, checks: Checks): string {
   const prefix: string = prefixOf(site)
@@ -71,7 +72,7 @@ export function renderClassicNagios(plan: SixChecksPlan, site: Site, checks: Che
       check_command: call === undefined || command !== undefined ? useNrpe(service) : useCommand(call),
       retry_interval: retry && minutes(retry),
       max_check_attempts: attempts,
-      // If no director answers, their own services and Configuration say why.
+      // A --remote service does not notify UNKNOWN. If no director answers, their own services and Configuration say why.
       notification_options: call?.mode === 'remote' ? 'w,c,r,f,s' : undefined,
       ...listNotes(service),
     })

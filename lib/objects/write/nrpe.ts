@@ -64,8 +64,7 @@ function renderCommand(
   if (call === undefined) return ''
   const render = (call: CheckCall, plugins: string | undefined) =>
     `command[${command}]=${nrpeCall(writeCall(call, checks), plugins)}`
-  // --firewall and finding the directory make the line longer.
-  // A command that only fits without them stays as in earlier releases.
+  // --firewall and finding the directory make the line longer. If it does not fit, it drops the first, and then the second.
   const line =
     [call, withoutFirewall(call)]
       .map(call => render(call, directory))

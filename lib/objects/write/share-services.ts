@@ -38,7 +38,7 @@ export function listHostGroups({ hosts, cluster }: Plan): HostGroup[] {
 
 /**
  * Joins the services that differ only in their host.
- * Those run by NRPE may also differ in their options, which are in the NRPE file.
+ * Those run by NRPE (with `command`) may also differ in their options, which are in the NRPE file.
  */
 export function shareServices(plan: Plan, site: Site, checks: Checks): SharedService[] {
   // The commands take the address of their host.

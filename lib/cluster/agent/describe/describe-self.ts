@@ -148,7 +148,7 @@ async function readKeepalived(
   const host = await describeHost(model, probes, deadline)
   const keepalived = await findKeepalivedOf(location, options['pid-file'], model.global, probes)
   const own = valueIfOk(keepalived)?.running
-  // With the keyword `instance`, the running keepalived may be a second one beside that of this file, which is no mistake.
+  // The other file is only a mistake if its keepalived is the one for this file. With `instance`, both may run side by side.
   if (mismatch !== undefined && own !== undefined) return mismatch
   const manager = findManager(location, model.global, own)
   const devices = own && (await readDevices(`/proc/${own.parent.pid}/net`, probes))
