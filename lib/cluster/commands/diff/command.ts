@@ -47,7 +47,11 @@ export async function runDiff(
   }
 }
 
-/** @throws UserError */
+/**
+ * Compares each host with the first of two --from files, or with itself at --since, or else with the first host.
+ * It also compares the settings that each host uses with those on its disk.
+ * @throws UserError
+ */
 async function listDiffs(values: DiffOptions, signal: AbortSignal, program: StatusContext): Promise<Diff[]> {
   const { since, from, at, all } = values
   if (from.length > 2) throw new UserError('--from takes at most two files')
@@ -73,21 +77,21 @@ async function listDiffs(values: DiffOptions, signal: AbortSignal, program: Stat
         ? listHosts(cluster)
         : directors
     const hosts: string[] = uniq(named.length > 0 ? named : usual)
-    const ofDisk: Diff[] = hosts.map(host => compareWithDisk(host, cluster))
+    const diskDiffs: Diff[] = hosts.map(host => compareWithDisk(host, cluster))
     if (earlier !== undefined) {
       const old: Cluster | undefined = findNamed(earlier, cluster.name)
       if (old === undefined)
         throw new UserError(`the first snapshot does not have the cluster ${quote(cluster.name)}`)
-      return [...hosts.map(host => compareWithSnapshot(host, old, cluster, all)), ...ofDisk]
+      return [...hosts.map(host => compareWithSnapshot(host, old, cluster, all)), ...diskDiffs]
     }
     if (since !== undefined) {
       const time: number = since(cluster.ended)
       if (time > cluster.ended)
         throw new UserError(`--since: this time is after the snapshot of ${formatTime(cluster.ended)}`)
-      return [...hosts.map(host => compareWithTime(host, time, cluster, all)), ...ofDisk]
+      return [...hosts.map(host => compareWithTime(host, time, cluster, all)), ...diskDiffs]
     }
     if (hosts.length < 2 && clusters.length === 1) throw new UserError('name two hosts, or use --since TIME')
-    return [...compareHosts(hosts, cluster, all), ...ofDisk]
+    return [...compareHosts(hosts, cluster, all), ...diskDiffs]
   })
 }
 
@@ -104,20 +108,21 @@ async function separateNames(
     /\.ya?ml$/.test(word) ? 'files' : 'hosts',
   )
   const usual = await listSiteFiles(siteDirectory, probes)
-  const isKnown: boolean =
+  const isClusterKnown: boolean =
     (site ?? files[0] ?? from[0] ?? at) !== undefined || (!ssh && usual.ok && usual.value.length > 0)
-  const given = await expandWords({ ...values, config: isKnown ? files : config }, probes)
+  const given = await expandWords({ ...values, config: isClusterKnown ? files : config }, probes)
   const options = {
     ...defaultClusterOptions(),
     ...given,
     since: undefined,
     help: undefined,
   }
-  return { options, names: isKnown ? hosts : [] }
+  return { options, names: isClusterKnown ? hosts : [] }
 }
 
 /**
  * Returns the clusters that have all these hosts.
+ * @param found the snapshots, or the reason why there are none
  * @throws UserError
  */
 function toClusters(found: TakenSnapshots | string, names: readonly string[]): Cluster[] {
@@ -133,9 +138,9 @@ function toClusters(found: TakenSnapshots | string, names: readonly string[]): C
   const failure = (chosen.length > 0 ? chosen : all).find(cluster => cluster.failure)?.failure
   if (failure !== undefined) throw new UserError(failure.text, failure.actions)
   if (chosen.length > 0) return chosen
-  const stranger: string | undefined = names.find(name => !all.some(cluster => findHost(name, cluster)))
-  if (stranger === undefined) throw new UserError(`${joinWords(names)} belong to different clusters`)
-  throw new UserError(`unknown host ${quote(stranger)}, ${advise(stranger, all.flatMap(listHosts))}`)
+  const unknownHost: string | undefined = names.find(name => !all.some(cluster => findHost(name, cluster)))
+  if (unknownHost === undefined) throw new UserError(`${joinWords(names)} belong to different clusters`)
+  throw new UserError(`unknown host ${quote(unknownHost)}, ${advise(unknownHost, all.flatMap(listHosts))}`)
 }
 
 function listHosts(cluster: Cluster): string[] {
@@ -170,6 +175,7 @@ function renderText(all: readonly Diff[]): Result {
   }
 }
 
+/** Formats the comparisons of one cluster and one kind (`with`). A change that several hosts have is one line. */
 function listLines(same: NonEmpty<Diff>): string[] {
   const { ended } = same[0].cluster
   if (same[0].with === 'host')
@@ -201,6 +207,7 @@ function renderJson(all: readonly Diff[]): Result {
   return { exitCode, stdout: `${renderFacts({ version, exitCode, comparisons })}\n` }
 }
 
+/** 1 for a difference. Otherwise 3 if a section could not be compared (`gaps`), or else 0. */
 function findExitCode(all: readonly Diff[]): Result['exitCode'] {
   if (all.some(({ differences }) => differences.length > 0)) return exitCodes.WARNING
   return all.some(({ gaps }) => gaps.length > 0) ? exitCodes.UNKNOWN : exitCodes.OK

@@ -1,4 +1,8 @@
-/** The comparisons that `lvs-checks diff` prints. */
+/**
+ * The comparisons that `lvs-checks diff` prints. The settings of a host have a section for each source, such as its routes.
+ * A result lists the `differences`, the names of the `compared` sections, and as `gaps` what was not compared, with the reason.
+ * With `showsAll` (--all), it includes derived values, and those that must differ between hosts, such as their addresses.
+ */
 
 import { findNamed } from '@lvs/host/data'
 import type { Cluster } from '#model/cluster.ts'
@@ -9,7 +13,7 @@ import type { SectionDifference, SettingChange } from '#wire/settings/pack.ts'
 
 export interface Diff extends SettingsComparison {
   readonly cluster: Cluster
-  /** What `host` is compared with. */
+  /** What `host` is compared with: the host `other`, its own past, or the settings on its disk and in DNS. */
   readonly with: 'host' | 'past' | 'disk'
   readonly host: string
   /** The host that has the values `before`. */
@@ -25,7 +29,7 @@ export function compareHosts(
 ): Diff[] {
   const { settings } = cluster
   return hosts.map(host => {
-    const silent = [other, host].flatMap(each => findSilence(each, cluster))
+    const silent = [other, host].flatMap(each => explainMissingSettings(each, cluster))
     const isKnown: boolean = [other, host].every(each => settings.of(each).sections.length > 0)
     const found: SettingsComparison = isKnown
       ? settings[showsAll ? 'compareAll' : 'compare'](settings.of(other), settings.of(host))
@@ -36,6 +40,10 @@ export function compareHosts(
 
 const nothing: SettingsComparison = { differences: [], compared: [], gaps: [] }
 
+/**
+ * Lists the changes of a host after `time`, in milliseconds since 1970. Its journal only has the changes after `since`.
+ * Without `showsAll`, two changes of one value become one, and a change that was undone disappears.
+ */
 export function compareWithTime(host: string, time: number, cluster: Cluster, showsAll: boolean): Diff {
   const { settings, ended } = cluster
   const { since = ended, changes = [], all = [] } = settings.readJournal(host) ?? {}
@@ -49,7 +57,7 @@ export function compareWithTime(host: string, time: number, cluster: Cluster, sh
     section: name,
     reason: gap,
   }))
-  const silent: SettingsComparison['gaps'] = findSilence(host, cluster)
+  const silent: SettingsComparison['gaps'] = explainMissingSettings(host, cluster)
   const early = {
     host,
     section: `changes before ${formatTime(since, ended)}`,
@@ -68,7 +76,7 @@ export function compareWithSnapshot(
   cluster: Cluster,
   showsAll: boolean,
 ): Diff {
-  const silent = [earlier, cluster].flatMap(cluster => findSilence(host, cluster)).slice(0, 1)
+  const silent = [earlier, cluster].flatMap(cluster => explainMissingSettings(host, cluster)).slice(0, 1)
   const found =
     silent.length > 0
       ? { ...nothing, gaps: silent }
@@ -83,7 +91,8 @@ export function compareWithDisk(host: string, cluster: Cluster): Diff {
   return { ...cluster.settings.comparePending(host), cluster, with: 'disk', host }
 }
 
-function findSilence(
+/** Returns a gap with the reason if the agent of a host has sent no settings. Otherwise the list is empty. */
+function explainMissingSettings(
   host: string,
   { settings, directors, realServers, ended }: Cluster,
 ): SettingsComparison['gaps'] {

@@ -3,7 +3,7 @@ import { quote } from '@lvs/plugin/text'
 import { makeResult, reportUnknown } from '#load/options/command.ts'
 import { type Manual, readManual } from './manual.ts'
 
-/** The names that our hints use for single sections. */
+/** Short names for single sections, which our hints use. Each value is `PAGE#HEADING`. */
 const topics: ReadonlyMap<string, string> = new Map([
   ['init', 'site-file#How init writes it'],
   ['back-ends', 'pairs#Backends'],

@@ -146,7 +146,11 @@ async function openHelper(
   await waitForAnswer(account, changes.deadline)
 }
 
-/** A running helper needs no restart, because each worker reads the file. */
+/**
+ * Applies --allow, --revoke and --prune to the file with the options that the helper allows for this user.
+ * --allow with --prune adds an `automatic` option, which a later --prune removes unless an ssh key or an NRPE command needs it.
+ * --allow alone adds a `manual` option, which stays. A running helper needs no restart, because each worker reads the file.
+ */
 async function saveRights(
   account: AgentAccount,
   { open, allow, revoke, prune }: OptionValues<typeof doorOptions>,
@@ -154,14 +158,14 @@ async function saveRights(
   changes: Changes,
 ): Promise<void> {
   const known: Rights = readRights(nameHelper(account))
-  const unwanted: string[] = known.automatic.filter(each => !allow.includes(each))
+  const prunable: string[] = known.automatic.filter(each => !allow.includes(each))
   const needed: readonly string[] | undefined =
-    prune && unwanted.length > 0
+    prune && prunable.length > 0
       ? (await findNeeds(account.name, checks, changes.probes, changes.deadline))?.options
-      : unwanted
+      : prunable
   if (needed === undefined)
     throw new RangeError(`cannot read ~${account.name}/.ssh/authorized_keys, so no option is removed`)
-  const pruned: string[] = unwanted.filter(each => !needed.includes(each))
+  const pruned: string[] = prunable.filter(each => !needed.includes(each))
   const manual: string[] = uniq([...known.manual, ...(prune ? [] : allow)]).filter(
     each => !revoke.includes(each),
   )
@@ -204,6 +208,7 @@ async function isWorking(account: AgentAccount, { deadline }: Changes): Promise<
   return isOwn && (await tryHelper(account, withinSeconds(20, deadline))).ok
 }
 
+/** Starts the supervisor (`door --keep`) in the background, on a host without systemd. */
 async function startByHand(program: string, account: AgentAccount, changes: Changes): Promise<void> {
   if (await isWorking(account, changes)) return
   const words: string[] = ['door', '--keep', nameHelper(account)]
@@ -230,13 +235,15 @@ function listNames(directory: string): string[] {
   return existsSync(directory) ? readdirSync(directory) : []
 }
 
+/** Stops the helper of one user. After the last user, it also removes the unit, the directories and the user of the workers. */
 async function closeHelper(name: string, changes: Changes): Promise<void> {
   const hasUnit: boolean = hasSystemd() && existsSync(unitFile)
   if (hasUnit && existsSync(`${helperSettings}/${name}`))
     await changes.run('systemctl', 'disable', '--now', `lvs-checks-door@${name}.service`)
   if (hasUnit) await changes.succeeds('systemctl', 'reset-failed', `lvs-checks-door@${name}.service`)
   changes.remove(`${helperSettings}/${name}`)
-  // The uid of a deleted user is unknown. Without systemd, the supervisor ends when its socket is gone.
+  // A socket is named after its uid, which is unknown for a deleted user. So remove each socket that no remaining user needs.
+  // Without systemd, the supervisor ends when its socket is gone.
   const others = await Promise.all(
     listNames(helperSettings).map(name => findAccount(name, changes.probes, changes.deadline)),
   )

@@ -1,4 +1,7 @@
-/** The further options that the privileged helper allows, and which of them its callers still need. */
+/**
+ * The privileged helper refuses risky options of the checks, unless root allows them: `log=/var/log/vrrp.log`.
+ * This file reads and renders that allowlist, and finds the options that the callers of the helper still need.
+ */
 
 import { existsSync, readFileSync } from 'node:fs'
 import { readTextFile } from '@lvs/host/files'
@@ -12,7 +15,7 @@ import { askProgram } from '../ask-program.ts'
 import { type AllowedChecks, tryAgentCall } from '../ssh/allowed.ts'
 import { sshCommandOptions } from '../ssh/options.ts'
 
-/** The lines of the settings of one user. */
+/** The allowlist of one user: `OPTION=VALUE`, or the name of a flag. */
 export interface Rights {
   /** `--prune` removes these if nothing needs them. A file without `manualMark` has only these. */
   readonly automatic: readonly string[]
@@ -41,8 +44,8 @@ export interface Needs {
 }
 
 /**
- * The user can edit its keys, so these needs may keep a right, but must never grant one.
- * Returns undefined if the keys cannot be read.
+ * Finds the options that need `--allow` in the ssh keys and NRPE commands of a user. Returns undefined for unreadable keys.
+ * The user can edit its keys, so the result may keep an option in the allowlist, but must never add one.
  */
 export async function findNeeds(
   user: string,

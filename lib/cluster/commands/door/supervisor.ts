@@ -1,7 +1,7 @@
 /**
- * The supervisor is the only part of the privileged helper that runs as root.
- * It reads nothing from a caller: it hands each connection to a new worker.
- * It has a script of its own, with only the files that it imports here.
+ * The supervisor is the only part of the privileged helper (`lvs-checks door`) that runs as root. It listens on a Unix socket for
+ * one user, and reads nothing from a caller: it hands each connection to a new worker, which runs one check.
+ * It is bundled as a script of its own, with only the files that it imports here.
  */
 import { execFile, spawn, spawnSync } from 'node:child_process'
 import { chownSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs'
@@ -20,6 +20,7 @@ const maxWorkerProcesses: number = 16
 const maxWaiting: number = 256
 /** The maximum lifetime of a worker. It is longer than the longest -t. */
 const workerTimeoutMs: number = 3_700_000
+/** The interval at which an idle supervisor tests for an upgrade of its binary, and for the removal of its socket. */
 const upgradeMs: number = 10_000
 /** The interval of the watchdog messages. systemd restarts a supervisor that has sent none for twice as long. */
 const watchdogMs: number = 30_000
@@ -28,26 +29,26 @@ const watchdogMs: number = 30_000
 export function runSupervisor(user: string): void {
   const program: string = process.execPath
   const inode: number | undefined = inspectProgram(program)
-  const uid: number = findUid(user) ?? end(`This host has no user ${user}.`, 1)
+  const uid: number = findUid(user) ?? exitWith(`This host has no user ${user}.`, 1)
   const socket: string = locateHelper(uid)
   const waiting: Socket[] = []
-  let readers: number = 0
+  let activeWorkers: number = 0
   const serve = async (caller: Socket): Promise<void> => {
     if (inspectProgram(program) === undefined) return void caller.destroy()
-    // The next user with this uid would own the socket.
+    // The socket belongs to a uid. If the user was deleted, another one may get that uid.
     if (findUid(user) === uid) return startWorker(program, user, caller)
     const close: string = `lvs-checks door --close --user ${user}`
     refuse(caller, `its user ${user} is gone, or has another number`, 'Disable the helper as root', close)
   }
   const serveAll = async (first: Socket): Promise<void> => {
-    readers++
+    activeWorkers++
     for (let next: Socket | undefined = first; next; next = waiting.shift())
       await serve(next).catch(() => next?.destroy())
-    readers--
+    activeWorkers--
   }
   const server = createServer({ pauseOnConnect: true, allowHalfOpen: true }, caller => {
     caller.on('error', () => undefined)
-    if (readers < maxWorkerProcesses) return void serveAll(caller)
+    if (activeWorkers < maxWorkerProcesses) return void serveAll(caller)
     if (waiting.length >= maxWaiting)
       return refuse(caller, `${maxWaiting} calls are waiting already`, 'Run fewer checks at the same time')
     waiting.push(caller)
@@ -58,14 +59,14 @@ export function runSupervisor(user: string): void {
   process.umask(0o022)
   mkdirSync(helperDirectory, { recursive: true })
   process.umask(0o077)
-  // No caller finds a socket that still belongs to root.
+  // Listen under a temporary name, so that no caller finds a socket that still belongs to root.
   const draft: string = `${socket}.new`
   rmSync(draft, { force: true })
   server.listen(draft, () => {
     chownSync(draft, uid, 0)
     renameSync(draft, socket)
     setInterval(() => {
-      if (readers > 0) return
+      if (activeWorkers > 0) return
       if (!existsSync(socket)) process.exit(0)
       const isReplaced: boolean = statSync(program, { throwIfNoEntry: false })?.ino !== inode
       if (isReplaced && inspectProgram(program) !== undefined)
@@ -82,13 +83,13 @@ function inspectProgram(program: string): number | undefined {
   if (!existsSync(program)) return undefined
   const changeable: string | undefined = findChangeable(program)
   if (changeable === undefined) return statSync(program).ino
-  return end(
+  return exitWith(
     `The privileged helper does not start, because another user than root may change ${changeable}.`,
     3,
   )
 }
 
-function end(reason: string, exitCode: number): never {
+function exitWith(reason: string, exitCode: number): never {
   console.error(reason)
   process.exit(exitCode)
 }
@@ -114,7 +115,7 @@ function feedWatchdog(): void {
 }
 
 /**
- * Sends a refusal and closes the connection. The caller gets a second to send its request.
+ * Sends a refusal, then a zero byte and the exit code 3, and closes the connection. The caller gets a second to send its request.
  * Otherwise it would see a broken pipe instead of these lines.
  */
 function refuse(caller: Socket, ...lines: readonly string[]): void {
@@ -125,15 +126,15 @@ function refuse(caller: Socket, ...lines: readonly string[]): void {
 /** Starts a worker for one connection. The worker prints its result to the caller. Its exit code follows, after a zero byte. */
 async function startWorker(program: string, user: string, caller: Socket): Promise<void> {
   const rights: string[] = listSetprivArguments('dac_read_search', findProcessGroup())
-  const reader = spawn('setpriv', [...rights, program, 'door', '--read', user], {
+  const worker = spawn('setpriv', [...rights, program, 'door', '--read', user], {
     cwd: '/',
     env: { ...environment, LVS_CHECKS_CACHE: helperWorkerStateDirectory },
     stdio: [caller, caller, 'inherit', 'pipe'],
     timeout: workerTimeoutMs,
     killSignal: 'SIGKILL',
   })
-  const ended = new Promise(resolve => reader.once('exit', resolve).once('error', () => resolve(null)))
-  serveWorkerRequests(reader.stdio[3] as Socket, () => reader.kill('SIGKILL'))
+  const ended = new Promise(resolve => worker.once('exit', resolve).once('error', () => resolve(null)))
+  serveWorkerRequests(worker.stdio[3] as Socket, () => worker.kill('SIGKILL'))
   caller.end(`\0${await ended}`, () => caller.destroy())
 }
 

@@ -1,7 +1,9 @@
 /**
- * The requests (orders) that the supervisor of the privileged helper carries out for a worker.
- * It trusts no worker, because a worker parses untrusted text. An order is one line: a number, and then `run COMMAND`,
- * `thrice COMMAND`, `statistics SOCKET`, `mode PID`, `end` or `limit SECONDS`.
+ * The requests (orders) that the supervisor of the privileged helper, which is root, carries out for a worker.
+ * It trusts no worker, because a worker parses untrusted text. An order is one line: an id, and then one of these:
+ * - `run COMMAND` runs a command of the allowlist. `thrice COMMAND` runs a short one three times at once.
+ * - `statistics SOCKET` reads the statistics of HAProxy. `mode PID` returns the file mode of the binary of a process.
+ * - `end` aborts the order with this id. `limit SECONDS` sets the time after which the supervisor kills the worker.
  */
 import { execFile } from 'node:child_process'
 import { closeSync, constants, existsSync, fstatSync, openSync, readlinkSync, statSync } from 'node:fs'
@@ -115,6 +117,9 @@ async function carryOut(verb: string, subject: string, signal: AbortSignal): Pro
   return { code: 0, stdout: `${statSync(`/proc/${subject}/exe`).mode}` }
 }
 
+/**
+ * Runs a command if it is in the allowlist, and only root can change its program. `starter` wraps a raw-socket command.
+ */
 async function runFixed(command: string, signal: AbortSignal, starter: string[] = []): Promise<Answer> {
   const rights = findRights(command)
   const [name = '', ...argv] = command.split(' ')

@@ -55,9 +55,10 @@ export async function runHelperWorker(
     greetCaller()
     if (network !== undefined && network !== identifyNetwork())
       return refuse('the privileged helper is in another network namespace')
-    const byRoot: string[] = readAllowed(user) ?? []
-    if (byRoot.length > 0) probes.helper?.demandRoot(`${helperSettings}/${user}`)
-    const allowed: string[] = byRoot.filter(option => keyAllows?.includes(option) ?? true)
+    // Root has a list of the risky options that it allows. For a call by ssh, the key must allow an option too (`keyAllows`).
+    const allowedByRoot: string[] = readAllowed(user) ?? []
+    if (allowedByRoot.length > 0) probes.helper?.demandRoot(`${helperSettings}/${user}`)
+    const allowed: string[] = allowedByRoot.filter(option => keyAllows?.includes(option) ?? true)
     const { check, argv } = await authorizeCall(words, allowed, 'the privileged helper', checks, probes)
     if (isNrpe) process.env.NRPE_PROGRAMVERSION = '4'
     return await run(check, argv, signal, { ...surroundings, probes, colour, isTerminal })
@@ -135,10 +136,11 @@ function makeWorkerProbes(own: Probes, decline: (problem: Failure) => never): Pr
     const isFixed: boolean = words.every(isWord) && findRights(words.join(' ')) !== undefined
     return isFixed ? runFixed(words, ask, demandRoot, deadline) : own.command(program, argv, deadline)
   }
-  // Only root can give such a file away, and several checks read the same one.
-  const ofRoot = new Set<string>()
+  // demandRoot() declines the call if another user than root may change the file.
+  // It tests each file once: only root can change its owner, and several checks read the same one.
+  const ownedByRoot = new Set<string>()
   const demandRoot = (path: string): void => {
-    if (ofRoot.has(path)) return
+    if (ownedByRoot.has(path)) return
     const about = describeFile(path)
     const [changeable] = about.ok
       ? about.value.changeable
@@ -148,7 +150,7 @@ function makeWorkerProbes(own: Probes, decline: (problem: Failure) => never): Pr
           ]),
         )
     if (changeable !== undefined) decline(explainChangeable(changeable.path))
-    ofRoot.add(path)
+    ownedByRoot.add(path)
   }
   return {
     ...own,
@@ -184,8 +186,8 @@ function isWord(word: string): boolean {
 }
 
 /**
- * Returns the configuration files that must belong to root, because they name other files to read.
- * A copy from another host only does that by its includes.
+ * Returns the files of keepalived.conf that must belong to root, because they name other files that the worker then reads.
+ * A copy from another host only names files in its includes, so one without includes may belong to anybody.
  */
 function listFilesThatRootMustOwn(
   { sources: { main, includes } }: ConfigFiles,
@@ -224,6 +226,7 @@ function connectToSupervisor(onEnd: () => void): SendToSupervisor {
   }
 }
 
+/** Lets the supervisor run a command of its allowlist, and converts the reply to the outcome of an ordinary command. */
 async function runFixed(
   words: readonly string[],
   ask: SendToSupervisor,

@@ -27,12 +27,12 @@ export function explain(
     return check === undefined ? refuseCheck(first, checks) : explainIn(check, second, pages)
   if (guideNames.includes(first)) return makeResult('OK', renderTroubleshootingGuide(readGuide(first, pages)))
   if (check !== undefined) return makeResult('OK', listRules(check))
-  const having = checks.filter(({ rules }) => Object.hasOwn(rules, first))
-  if (having.length === 0) return refuseRule(first, checks)
+  const checksWithRule = checks.filter(({ rules }) => Object.hasOwn(rules, first))
+  if (checksWithRule.length === 0) return refuseRule(first, checks)
   // All checks share the rules of the privileged helper.
   const explanations: string[] = Object.hasOwn(helperRules, first)
-    ? having.slice(0, 1).map(check => describe(check, first, pages, 'the checks of a host'))
-    : having.map(check => describe(check, first, pages))
+    ? checksWithRule.slice(0, 1).map(check => describe(check, first, pages, 'the checks of a host'))
+    : checksWithRule.map(check => describe(check, first, pages))
   return makeResult('OK', explanations.join(`\n${'-'.repeat(79)}\n\n`))
 }
 

@@ -1,3 +1,5 @@
+/** Renders the text of `lvs-checks explain`: a rule with its remedy, or a troubleshooting guide. */
+
 import type { Rule } from '@lvs/host/findings'
 import { wrap } from '@lvs/plugin/runner'
 import type { Remedy, RemedyStep } from './remedy.ts'
@@ -33,7 +35,7 @@ export function renderTroubleshootingGuide({ title, about, stages }: Troubleshoo
   return `${lines.join('\n')}\n`
 }
 
-/** The state of a rule, or `by thresholds`. */
+/** Returns the state of a rule for the output. `range` means that the thresholds of the check decide it. */
 export function stateOf({ state }: Rule): string {
   return state === 'range' ? 'by thresholds' : state
 }

@@ -18,8 +18,9 @@ import { runsAsRoot } from '../user.ts'
 import { readSshConfig } from './ssh-config.ts'
 
 /**
- * Rejects a cluster in which a director has not responded.
- * A description from an earlier day is not enough for a new site file.
+ * Rejects a cluster unless each director has just sent its description: one from an earlier day is not enough for a new file.
+ * `silence` is the reason why a director has sent none. It also rejects a file in place of a host name, and --no-keepalived for a
+ * director that has traces of keepalived.
  * @throws UserError
  */
 export function refuseSilent({ site, sources, silentPeers }: FoundCluster, probes: Probes): void {
@@ -65,7 +66,7 @@ export function refuseSilent({ site, sources, silentPeers }: FoundCluster, probe
 
 /**
  * Suggests `lvs-checks setup` if missing rights explain the failure. Without sudo, the agent cannot read its files.
- * But under sudo, ssh has neither the keys nor the known hosts of the user.
+ * But under sudo, ssh has neither the keys nor the known hosts of the user. `runAsAdmin` is only set during a setup.
  */
 function adviseSetup(silence: string, probes: Probes): Hint | undefined {
   if (probes.runAsAdmin !== undefined) return undefined
@@ -116,8 +117,8 @@ async function resolveAlias({ address, description }: ConfiguredDirector, contex
 }
 
 /**
- * Returns the ssh settings for the site file, with the user, port and jump host of an alias.
- * The block of the alias in ~/.ssh/config does not match its address.
+ * Returns the ssh settings for the site file. If the address of a director has replaced its alias from ~/.ssh/config,
+ * the Host block of that alias does not apply. So the result has its user, port and jump host.
  */
 export async function keepLogin(
   { site, sources }: FoundCluster,

@@ -61,6 +61,7 @@ const maxAsked: number = 100
 
 /**
  * Examines what the directors have described, and returns the content of the site file.
+ * Its services are the virtual servers of IPVS (`balanced`), and the ports at which a director itself serves a VIP (`local`).
  * @param site has the transport that the monitoring will use
  * @param reached has the one by which the directors have responded
  */
@@ -105,7 +106,7 @@ export async function draftSite(
   const realServers = nameRealServers(first(servers), hostNames, ownAddresses)
   const answering = new Set(services.flatMap(({ key, answersAt }) => (answersAt === undefined ? [] : key)))
   const [examined, unreachable] = await Promise.all([
-    examineVips(first(vips), listWorking(vips, services), context),
+    examineVips(first(vips), listWorkingVips(vips, services), context),
     findUnreachable(
       realServers.filter(({ key }) => !ownAddresses.has(key)),
       balanced.filter(({ key }) => answering.has(key)),
@@ -132,8 +133,8 @@ export async function draftSite(
 }
 
 /**
- * Returns the name and path that reach a website on a port without a default website.
- * The kernel prefers a socket on the VIP to one on all addresses.
+ * If the proxy has no default website at this port, returns a name and a path that reach one of its websites.
+ * `isBound`: the proxy listens on the VIP itself. The kernel prefers such a socket to one on all addresses.
  */
 function findPortWithoutDefault(
   { vip, port, isBound }: LocalPort,
@@ -163,7 +164,7 @@ function listSettings(site: Site, monitoring: readonly string[]): SiteDraft['set
  * Returns the VIPs whose services respond.
  * If there are any, it adds the VIPs without a service, such as the gateway of the real servers.
  */
-function listWorking(vips: readonly string[], services: readonly FoundService[]): ReadonlySet<string> {
+function listWorkingVips(vips: readonly string[], services: readonly FoundService[]): ReadonlySet<string> {
   const answering = new Set(services.flatMap(({ answersAt }) => answersAt ?? []))
   if (answering.size === 0) return answering
   const busy = new Set(services.flatMap(({ key, value }) => (value && parseSiteKey(key)?.host) ?? []))
@@ -172,7 +173,7 @@ function listWorking(vips: readonly string[], services: readonly FoundService[])
 
 /**
  * Finds the VIPs that ignore ping.
- * @param working the VIPs that a director holds, or that serve. If another one does not respond, that is a fault
+ * @param working the VIPs that are known to be up. Only these are tested: if another one does not respond, that is a fault
  */
 function examineVips(
   vips: readonly string[],
@@ -216,7 +217,7 @@ async function askForTrees(
       callAgent({ name, address }, request, readAnswer, reaching),
     ),
   )
-  // A director that does not respond may be the one with the clients.
+  // Use no tree unless all directors respond: a silent one may be the one with the clients.
   return answers.every(({ ok }) => ok)
     ? answers.flatMap(answer => (answer.ok && answer.value.view?.programs) || [])
     : []
@@ -279,7 +280,7 @@ export async function findUnreachable(
   const isSilent = async ({ value: [host = ''] = [] }: SiteEntry<readonly string[]>): Promise<boolean> => {
     const request = { target: host, packets: 1, interval: 1, seconds: 1, size: 56 }
     const reply = await probes.ping(request, withinSeconds(connectSeconds, deadline))
-    // sshd and NRPE log a connection without a request, so it is the last resort.
+    // Ping comes first, because sshd and NRPE log a connection without a request.
     if (reply.ok && reply.value.received > 0) return false
     const opened = await probes.tcp({ target: { host, port } }, withinSeconds(connectSeconds, deadline))
     if (opened.ok) return false
@@ -324,7 +325,8 @@ export function selectUnusedPools(pools: readonly Pool[]): UnusedPools {
     same.every(pool => pool.hadClient === false || !hasDead(pool)) ? name : [],
   )
   const needed = new Set(pools.flatMap(({ name, services }) => (certain.includes(name) ? [] : services)))
-  // Only a port for followers can be idle. Any other one may have a redirect or a file beside its pools.
+  // Only a port whose pool asks for followers, such as the replicas of a database, can be idle.
+  // Any other port may serve a redirect or a file beside its pools.
   const idle = new Set(pools.flatMap(({ needs, services }) => (needs === 'follower' ? services : [])))
   return {
     certain,

@@ -15,7 +15,7 @@ const usualPorts: Readonly<Record<HandshakeProtocol, readonly number[]>> = {
   smtp: [25, 587],
 }
 
-/** How many handshakes are tried, because a VIP may lead to the primary and its replicas in turn. */
+/** The maximum number of handshakes, because a VIP may lead to the primary and its replicas in turn. */
 const samples = 6
 
 const aboutLogin: string =
@@ -36,6 +36,7 @@ export function guessByGreeting(greeting: string): HandshakeProtocol | undefined
   return /^220[ -].*SMTP/.test(greeting) ? 'smtp' : undefined
 }
 
+/** Tries a handshake. While writable servers respond, it repeats that, to find out whether the VIP also leads to a replica. */
 export async function tryProtocolHandshake(
   protocol: HandshakeProtocol,
   target: Target,
@@ -61,11 +62,11 @@ export function chooseCheckByHandshake({ protocol, outcome }: HandshakeAttempt):
   readonly value: NonNullable<FoundService['value']>
 } {
   const name: string = productNames[protocol]
-  const keep = (note: string) => ({
+  const keepTcpCheck = (note: string) => ({
     value: { check: 'tcp' } as const,
     note: `${note} write check: ${protocol}.`,
   })
-  if (!outcome.ok) return keep(`It did not answer as ${name}: ${outcome.text}. If it is ${name},`)
+  if (!outcome.ok) return keepTcpCheck(`It did not answer as ${name}: ${outcome.text}. If it is ${name},`)
   const { kind, words = '', isReadOnly } = outcome.value
   if (kind === 'rejects clients')
     return { value: { check: protocol }, note: `It rejects clients: ${quote(words)}.` }
@@ -74,7 +75,7 @@ export function chooseCheckByHandshake({ protocol, outcome }: HandshakeAttempt):
       protocol === 'postgresql'
         ? "Add 'host postgres lvs_checks ADDRESS/32 scram-sha-256' at the top of pg_hba.conf"
         : 'Let it accept this host'
-    return keep(`It refuses the check: ${quote(words, 120)}. ${path}, then`)
+    return keepTcpCheck(`It refuses the check: ${quote(words, 120)}. ${path}, then`)
   }
   if (isReadOnly === undefined && protocol !== 'smtp') return { value: { check: protocol }, note: aboutLogin }
   if (!isReadOnly) return { value: { check: protocol } }

@@ -21,6 +21,10 @@ export interface ServiceEndpoint {
   readonly url?: string | undefined
 }
 
+/**
+ * `silent`: the connection has failed. `exchange`: a handshake for a database or for SMTP was tried.
+ * `tcp`: the protocol is unknown. `hasClosed`: a plain HTTP request has failed for another reason than a timeout.
+ */
 export type DetectedService =
   | { readonly kind: 'silent'; readonly reason: string }
   | { readonly kind: 'tcp' | 'ssh'; readonly hasClosed?: true }
@@ -76,6 +80,7 @@ function isRejection(responder: DetectedService): boolean {
   return 'status' in responder ? responder.status === 400 : 'hasClosed' in responder
 }
 
+/** Tries HTTPS, Redis and HTTP, in this order. `port % 1000` and `port % 10_000` also match ports such as 8443 and 16443. */
 async function requestPage(
   service: ServiceEndpoint,
   proxyProtocol: ProxyVersion | undefined,
@@ -92,7 +97,7 @@ async function requestPage(
     const verified = service.hostname === undefined ? undefined : await ask(true)
     const isUntrusted: boolean = verified?.ok === false && verified.kind === 'untrusted'
     const { headers, status } = secure.value
-    // A proxy that ends TLS may remove the headers.
+    // These headers reveal the API server of Kubernetes. A proxy that ends TLS may remove them, so its port 6443 counts too.
     const isApi: boolean =
       headers.some(([name]) => /^(?:audit-id$|x-kubernetes-)/.test(name)) ||
       (service.port % 10_000 === 6443 && (status === 401 || status === 403))
@@ -101,6 +106,7 @@ async function requestPage(
       return { kind: 'kubernetes', status: ready.value.status, isUntrusted }
     return { kind: 'https', status, isUntrusted }
   }
+  // The server speaks TLS, but not HTTP.
   if (secure?.connection?.tls !== undefined) return { kind: 'tcp' }
   if (proxyProtocol === undefined && (await isRedis(service, context))) {
     const tried: HandshakeAttempt = await tryProtocolHandshake(
@@ -112,7 +118,7 @@ async function requestPage(
   }
   const plain = await ask()
   if (!plain.ok) return plain.kind === 'timeout' ? { kind: 'tcp' } : { kind: 'tcp', hasClosed: true }
-  // The handshake also fails if the server expects a name or a certificate of the client.
+  // This is probably HTTPS: the TLS handshake also fails if the server expects a name or a client certificate.
   if (plain.value.status === 400 && secure !== undefined && service.port % 1000 === 443)
     return { kind: 'tcp' }
   return { kind: 'http', status: plain.value.status }

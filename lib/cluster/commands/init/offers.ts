@@ -1,10 +1,14 @@
-/** Writes the declarations that a cluster may need, as comments: `init` cannot see whether they are true. */
+/** Suggests settings for a new site file, as comments: `lvs-checks init` cannot see whether they are true for this cluster. */
 
 import type { Pool } from '@lvs/balancers/pools'
 import { findAskedRole, findScript } from '@lvs/host/keepalived-conf'
 import type { ConfiguredDirector } from '#load/file/directors.ts'
 
-/** @param pools those of the proxies on the directors */
+/**
+ * Returns the comment lines. Each text says when its setting is true. A role check asks for a role, as the path `/primary` does.
+ * `findScript` finds a notify script that runs when an instance becomes MASTER.
+ * @param pools those of the proxies on the directors
+ */
 export function listOffers(
   directors: readonly Pick<ConfiguredDirector, 'model'>[],
   pools: readonly Pool[],

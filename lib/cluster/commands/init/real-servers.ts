@@ -10,7 +10,9 @@ import type { SiteEntry } from './entry.ts'
 const validName: RegExp = /^[A-Za-z0-9][\w.:-]{0,63}$/
 
 /**
- * Names the real servers. A name from DNS counts only if it cannot be that of another host.
+ * Returns the entries of `real-servers` for the site file: a name with its addresses, of which the site file accepts 16.
+ * A name from DNS counts only if it cannot be that of another host: no director has it, and it has one address for each family.
+ * @param hostNames the name of each address, from /etc/hosts or DNS
  * @param directors the addresses of each director, by its name: it may be its own real server
  */
 export function nameRealServers(

@@ -1,4 +1,8 @@
-/** Chooses the check of each service for `lvs-checks init`, by connecting to it. */
+/**
+ * Chooses the check of each service for `lvs-checks init`, by connecting to it.
+ * Each result is a line of the site file. With `value: {}` it has the defaults, and with `value: undefined` it is only a comment.
+ * `note` is a comment for the user. `answersAt` is the VIP, and is only set if the service has responded.
+ */
 
 import type { PortWithoutDefaultSite } from '@lvs/balancers/proxy'
 import { addressesOf, formatEndpoint, parseEndpoint } from '@lvs/host/addresses'
@@ -37,7 +41,11 @@ interface ProxyPort extends LocalPort {
   readonly isPassedOn?: boolean
 }
 
-/** Connects to each service, and chooses the check that fits its answer. */
+/**
+ * Connects to each service, and chooses the check that fits its answer.
+ * @param balanced the virtual servers. `block.isUnused` means that no run has seen a client of one
+ * @param local the ports at which a program on a director serves a VIP
+ */
 export async function findServices(
   balanced: readonly ConfiguredService[],
   local: readonly ProxyPort[],
@@ -57,7 +65,7 @@ export async function findServices(
   const unused = new Set(balanced.flatMap(({ key, block }) => (block.isUnused ? key : [])))
   return [
     ...assignToMarks(balanced, virtual, answering).map(service =>
-      unused.has(service.key) ? omitIfUnasked(service) : service,
+      unused.has(service.key) ? commentOutIfSilent(service) : service,
     ),
     ...nameServers.filter(server => server !== undefined),
   ]
@@ -67,7 +75,7 @@ export async function findServices(
  * Turns the line of an unused IPVS entry into a comment, unless it has responded or has settings.
  * The line would declare that clients need the entry.
  */
-function omitIfUnasked(found: FoundService): FoundService {
+function commentOutIfSilent(found: FoundService): FoundService {
   const { key, value = {}, answersAt } = found
   if (answersAt !== undefined || Object.keys(value).length > 0) return found
   return { key, value: undefined, note: 'The checks have seen no client of it. Add it if clients need it.' }
@@ -77,7 +85,7 @@ async function examineVirtualServer(virtual: ConfiguredService, context: Context
   const { key, service, block } = virtual
   if (service.kind === 'fwmark')
     return { key, value: {}, note: 'Add the address and the port that clients use.' }
-  const asked: FoundService | undefined = await examineQuestion(virtual, context)
+  const asked: FoundService | undefined = await examineDnsOrUdp(virtual, context)
   if (asked !== undefined) return asked
   if (block.protocol !== 'TCP') return { key, value: { check: 'none' } }
   const endpoint = endpointOf(virtual)
@@ -138,6 +146,7 @@ async function examineLocalPort(local: ProxyPort, context: Context): Promise<Fou
     return { key, value: undefined, note: 'The proxy has no website there, only statistics or the like.' }
   const serviceEndpoint: ServiceEndpoint = { ...local, hostname, url }
   const responder: DetectedService = await detectService(serviceEndpoint, context)
+  // An sshd that listens on all addresses is the login of the director, not a service of the VIP.
   if (responder.kind === 'ssh' && !local.isBound) return undefined
   const ofRouter = local.isPassedOn && hostname === undefined ? chooseForRouter(responder) : undefined
   if (ofRouter !== undefined) return { key, ...ofRouter, answersAt: local.vip }
@@ -173,7 +182,7 @@ async function examineNameServer(
   context: Context,
 ): Promise<FoundService | undefined> {
   const key: string = `${formatEndpoint(vip, port)}/udp`
-  const found = await examineQuestion(toLocalService(key, vip, port, 'UDP'), context)
+  const found = await examineDnsOrUdp(toLocalService(key, vip, port, 'UDP'), context)
   return found?.answersAt === undefined ? undefined : found
 }
 
@@ -254,8 +263,8 @@ function listAddresses({ block }: ConfiguredService): string {
 /** The timeout of the test requests to name servers and other UDP services. */
 const seconds: string = '5'
 
-/** Sends a service the same query as its health checks. Returns undefined for a TCP service without a DNS_CHECK. */
-async function examineQuestion(
+/** Tests a DNS or UDP service with the query of its health checks. Returns undefined for a TCP service without a DNS_CHECK. */
+async function examineDnsOrUdp(
   virtual: ConfiguredService,
   context: Context,
 ): Promise<FoundService | undefined> {
@@ -283,6 +292,7 @@ async function examineQuestion(
   return { key, value: {}, note }
 }
 
+/** Runs the check once. If the VIP responds but no real server does directly, the entry turns the direct requests off. */
 async function examineCall(key: string, call: CheckCall, context: Context): Promise<FoundService> {
   const value: SiteService = { check: call.mode === 'dns' ? 'dns' : 'udp' }
   if (call.options['no-reply-needed'] !== undefined)
@@ -296,7 +306,7 @@ async function examineCall(key: string, call: CheckCall, context: Context): Prom
   if (problem === undefined) return { key, value, answersAt }
   if (problem.rule !== 'realserver-failed')
     return { key, value, note: `Its check has failed: ${problem.values?.symptom ?? problem.text}.` }
-  // If only some of them fail, that is a fault.
+  // If only some real servers fail, that is a fault, and the direct requests stay on.
   if (problem.about?.realServers?.length !== [call.options.realserver].flat().length)
     return { key, value, answersAt }
   const note: string = 'This host cannot ask the real servers directly.'

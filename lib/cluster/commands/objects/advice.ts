@@ -36,6 +36,9 @@ interface PlanWithInputs {
 
 const assumedVersion = `\nThe copies were read as keepalived ${newestVersion} reads them. To test another version: check_keepalived_config --copy FILE --keepalived-version VERSION\n`
 
+/**
+ * Returns all advice as one text, which is empty if there is none. `copies` are local copies of the directors' keepalived.conf.
+ */
 export async function renderAdvice(
   planned: PlanWithInputs,
   probes: Probes,
@@ -182,14 +185,14 @@ export function describeLongWait(
   site: Site,
 ): string {
   const [program, setting] = timeLimits[format] ?? []
-  const ofOptions = [...services, whole ?? [], failover ?? []]
+  const optionTimeouts = [...services, whole ?? [], failover ?? []]
     .flat()
     .filter(({ command }) => format !== 'nrpe' || command !== undefined)
     .map(({ call }) => Number(call?.options.timeout) || 0)
-  const ofAgents: number = site[site.transport].timeout
-  const longest: number = ofOptions.reduce((one, other) => Math.max(one, other), ofAgents)
+  const agentTimeout: number = site[site.transport].timeout
+  const longest: number = optionTimeouts.reduce((one, other) => Math.max(one, other), agentTimeout)
   if (program === undefined || longest <= usualLimit) return ''
-  const name: string = longest === ofAgents ? `${site.transport}.timeout` : 'The option timeout'
+  const name: string = longest === agentTimeout ? `${site.transport}.timeout` : 'The option timeout'
   return `\n${name} is ${longest} s, but ${program} stops a check after ${usualLimit} s by default.\nSet ${setting} to more than ${longest}.\n`
 }
 
@@ -222,6 +225,7 @@ function describeUnreadLines(copies: readonly ConfigCopy[]): string {
   return `\n${lines.map(line => `  ${line}\n`).join('')}${advice}\n`
 }
 
+/** Returns a sentence for each include of a copy that matches no file. The key of an include is `DIRECTORY\0PATTERN`. */
 export async function listUnseenIncludes(
   copies: readonly ConfigCopy[],
   probes: Pick<Probes, 'configFiles'>,

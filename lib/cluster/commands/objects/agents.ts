@@ -5,7 +5,10 @@ import { type Plan, systemOf } from '@lvs/objects/plan'
 import { findSshUser, type Site, setupUser } from '@lvs/objects/site'
 import { uniq } from 'es-toolkit/array'
 
-/** The users that run the checks on the directors and real servers. */
+/**
+ * The users that run the checks on the directors and real servers. By ssh, the user that the setup creates replaces root.
+ * A service with a `command` runs on an agent.
+ */
 export function listAgentUsers({ services }: Plan, site: Site): string[] {
   if (site.transport === 'ssh')
     return [findSshUser(site) ?? setupUser].map(user => (user === 'root' ? setupUser : user))

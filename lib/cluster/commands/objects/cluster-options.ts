@@ -6,13 +6,22 @@ import type { ObjectsOptions } from './options.ts'
 
 /**
  * Returns the options with which check_lvs_cluster finds the same cluster, from any working directory.
- * They name no copy of keepalived.conf to read, because a copy goes stale.
+ * They name no copy of keepalived.conf to read, because a copy goes stale. So a copy on the command line (`config`) becomes
+ * `NAME=ADDRESS`, and a copy in the site file gets a --skip-copy with the name and the address that it has shown.
  */
 export function listClusterOptions(
   options: ObjectsOptions,
   directors: readonly NamedDirector[],
 ): CheckCall['options'] {
-  const { site, cluster, config, 'config-id': ids, ssh, 'ssh-option': path, 'check-nrpe': program } = options
+  const {
+    site,
+    cluster,
+    config,
+    'config-id': ids,
+    ssh,
+    'ssh-option': sshOptions,
+    'check-nrpe': program,
+  } = options
   const words: string[] = config.map((word, at) =>
     directors[at]?.copy ? writeDirector(directors[at]) : word,
   )
@@ -28,7 +37,7 @@ export function listClusterOptions(
     ...(ids.length === 0 ? {} : { 'config-id': ids }),
     ...(options['no-keepalived'] && { 'no-keepalived': true }),
     ...(ssh ? { ssh } : {}),
-    ...(path.length === 0 ? {} : { 'ssh-option': path }),
+    ...(sshOptions.length === 0 ? {} : { 'ssh-option': sshOptions }),
     ...(program === undefined ? {} : { 'check-nrpe': program.includes('/') ? resolve(program) : program }),
   }
 }

@@ -8,7 +8,7 @@ import type { Finding } from '#rules/findings.ts'
 import type { Publication, PublishReport, PublishSettings } from './publish/publication.ts'
 import { previewPublication, publish } from './publish/publish.ts'
 
-/** Checks that the files in the folder are up to date. Nothing is written. */
+/** Checks that the files in the directory are up to date, and writes nothing. `contents` sums them up for the first line. */
 export function inspectFiles(publication: Publication, contents: string, settings: PublishSettings): Finding {
   const { written, removed, unchanged, refused } = previewPublication(publication, settings)
   const { folder } = publication

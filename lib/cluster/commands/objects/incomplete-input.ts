@@ -1,4 +1,4 @@
-/** Keeps a copy of keepalived.conf that lacks a part from removing what earlier files monitor. */
+/** Guards `lvs-checks objects` against an incomplete copy of keepalived.conf, which would silently remove hosts and services. */
 
 import { readSummary } from '@lvs/checks/runtime'
 import { fix, inspect } from '@lvs/host/findings'
@@ -21,9 +21,9 @@ interface InspectedCopies {
 }
 
 /**
- * Checks the copies of keepalived.conf that stand for a director.
+ * Runs check_keepalived_config on the copy of each director that has not sent its own description.
  * If keepalived does not understand a file as its author meant it, part of the cluster would not be monitored.
- * @throws UserError
+ * @throws UserError for CRITICAL or UNKNOWN, except with --anyway
  */
 export async function inspectCopies(
   sources: readonly DirectorSource[],
@@ -57,7 +57,8 @@ export async function inspectCopies(
 }
 
 /**
- * Refuses files that monitor nothing, or less than the earlier ones while a part of the input is missing.
+ * Refuses files that monitor nothing, or less than the earlier ones, if a part of the input is missing: an include matches
+ * no file, a copy has errors, or it has @ID lines only for other hosts (`unreadIds`).
  * @throws UserError
  */
 export async function refuseIncomplete(

@@ -135,7 +135,9 @@ async function makeMetricsFiles(
   )
 }
 
-/** Generates the files of the cluster tool. */
+/**
+ * Generates the files of the cluster tool, and prints, checks or writes them. `word` is the format as typed, perhaps `naemon`.
+ */
 async function makeObjects(
   format: Exclude<Format, MetricsFormat>,
   word: string,
@@ -146,7 +148,7 @@ async function makeObjects(
   const { out, check, main, verify, replace, monitoring } = options
   const { site: asked, sources, notes } = await findSources(format, options, program.probes, deadline)
   const earlier = readEarlierOutput({ folder: out, cluster: asked.cluster, format })
-  // Before NRPE has its files, only ssh can ask the directors.
+  // With the format nrpe, --ssh only applies to this run: until NRPE has its files, only ssh can ask the directors.
   const transportOfFlag = format === 'nrpe' ? 'nrpe' : 'ssh'
   const site: Site = {
     ...asked,
@@ -267,7 +269,7 @@ export async function removeFiles(
   if (changedByHand !== undefined) throw new UserError(changedByHand)
   const report = await publish(publication, deadline, { verify })
   if (report.refused[0] !== undefined) throw report.refused[0]
-  // Services of the user may need the commands. They then stay.
+  // The command definitions of all clusters are removed in a second step. They stay if services of the user need them.
   const shared = await publish({ ...publication, removesShared: true }, deadline, { verify })
   const removed: string[] = [...report.removed, ...shared.removed]
   const kept: string[] = shared.refused.flatMap(({ details }) => [

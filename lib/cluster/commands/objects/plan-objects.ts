@@ -10,19 +10,22 @@ import type { Format } from './files.ts'
 import { validatePlan } from './validate-plan.ts'
 
 /**
- * The hosts and services that the files of a format contain.
- * @param files the options with which check_lvs_cluster finds the same cluster
+ * Plans and validates the hosts and services that the files of a format contain.
+ * @param clusterOptions the options with which check_lvs_cluster finds the same cluster
  * @param earlierHosts the names in the files of an earlier run
  * @throws UserError
  */
 export function planObjects(
   format: Format,
   { site, sources }: { readonly site: Site; readonly sources: readonly DirectorSource[] },
-  files: CheckCall['options'],
+  clusterOptions: CheckCall['options'],
   checks: Checks,
   earlierHosts?: ReadonlySet<string>,
 ): ClusterPlan {
-  const plan: ClusterPlan = keepFormerContacts(makeClusterPlan(sources, site, files, earlierHosts), site)
+  const plan: ClusterPlan = keepFormerContacts(
+    makeClusterPlan(sources, site, clusterOptions, earlierHosts),
+    site,
+  )
   validatePlan(plan, site, checks)
   const system = monitoringSystems.find(system => system === format)
   return system === undefined
@@ -31,8 +34,9 @@ export function planObjects(
 }
 
 /**
- * Adds the service that notices a change on the directors. The services that report all faults get --generated too.
- * @param generated the value of --generated
+ * Adds the service Configuration, which notices a change on the directors. Two more services get --generated:
+ * that of the whole cluster (`whole`), and Redundancy without its numbered services, which have the option `alarm`.
+ * @param generated the value of --generated: a fingerprint of the cluster for which the files were made
  */
 export function watchConfiguration(plan: ClusterPlan, generated: string): ClusterPlan {
   const { whole, questions } = plan

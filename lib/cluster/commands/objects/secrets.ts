@@ -48,7 +48,7 @@ export async function separateSecrets<Whole extends Plan>(
       fix('Use -o DIR'),
     ])
   const [groupName, id] = await findMonitoringGroup(system, main, deadline)
-  // The user installs the files of --classic.
+  // With --classic, the file gets its group later, when the user installs it.
   const group: number | undefined = classic ? undefined : id
   return { plan, file: { path: name, text, mode: group === undefined ? 0o600 : 0o640, group, groupName } }
 }

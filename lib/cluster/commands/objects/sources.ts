@@ -21,8 +21,9 @@ interface Sources {
 }
 
 /**
- * Gets the configuration of each director.
+ * Gets the configuration of each director: from a local `copy` of its keepalived.conf, or from the `description` that it sends.
  * Files on the command line are used as they are: they may be the next configuration.
+ * A director that does not respond has a `silence` with the reason, and may have the description of an earlier run.
  * @throws UserError if a part of the cluster may be unknown
  */
 export async function findSources(
@@ -39,10 +40,11 @@ export async function findSources(
   const { site, sources, silentPeers } = await findCluster(
     options,
     { probes, deadline },
+    // The descriptions that the monitoring system has saved only count for its own objects, never for the rights of agents.
     { isOffline: options.offline, trustsMonitoring: format === 'nagios' || format === 'icinga2' },
   )
   const directors = nameDirectors([...sources, ...silentPeers])
-  // An earlier answer cannot show that the files are up to date.
+  // With --check, some director must respond: a saved description cannot show that the files are up to date.
   const isBlind = options.check && !hasCopies && sources.every(({ silence }) => silence !== undefined)
   const unknown = directors.find(({ copy, description }) => !copy && (isBlind || !description))
   if (unknown !== undefined)

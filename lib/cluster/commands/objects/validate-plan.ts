@@ -6,11 +6,12 @@ import { parseCommand } from '#load/options/command.ts'
 import type { ClusterPlan } from '#load/plan/cluster-plan.ts'
 import { listAgentHosts } from './agents.ts'
 
+/** A plan, perhaps with the services for the whole cluster and for check_lvs_failover, which are not among its `services`. */
 type CalledPlan = Plan & Pick<ClusterPlan, 'whole' | 'failover'>
 
 /**
- * Parses the options of every call as its check would, so that a mistake in the site file is found here.
- * @throws UserError that names the host, the service and the option
+ * Finds mistakes in the site file: settings that the plan cannot fulfil (`mismatches`), unknown names, and bad options.
+ * @throws UserError for the first one
  */
 export function validatePlan(plan: CalledPlan, { options, systems, ssh, nrpe }: Site, checks: Checks): void {
   const [mismatch] = plan.mismatches
@@ -21,9 +22,9 @@ export function validatePlan(plan: CalledPlan, { options, systems, ssh, nrpe }: 
     'ssh.ports': ssh.ports,
     'nrpe.ports': nrpe.ports,
   })) {
-    const stranger = Object.keys(byHost).find(name => !agents.includes(name))
-    if (stranger !== undefined)
-      throw new UserError(`${setting}: unknown host ${quote(stranger)}, ${advise(stranger, agents)}`)
+    const unknownHost = Object.keys(byHost).find(name => !agents.includes(name))
+    if (unknownHost !== undefined)
+      throw new UserError(`${setting}: unknown host ${quote(unknownHost)}, ${advise(unknownHost, agents)}`)
   }
   const unknown = Object.keys(options).find(name => !checks.has(name))
   if (unknown !== undefined)
@@ -31,7 +32,10 @@ export function validatePlan(plan: CalledPlan, { options, systems, ssh, nrpe }: 
   validateCalls(plan, checks)
 }
 
-/** @throws UserError that names the host, the service and the option */
+/**
+ * Parses the options of every call as its check would.
+ * @throws UserError that names the host, the service and the option
+ */
 export function validateCalls({ hosts, services, whole, failover }: CalledPlan, checks: Checks): void {
   for (const { name, call } of hosts) validateCall(`host check of ${name}`, call, checks)
   for (const { name, host, call } of [...services, whole ?? [], failover ?? []].flat())

@@ -1,5 +1,6 @@
 /**
- * Moves the addresses of our allowed_hosts lines into the site's own last line.
+ * Plans shell commands that move the addresses of allowed_hosts in our generated NRPE files (`isOurs`) into the last such line of
+ * the administrator ("the site"). Our lines then become comments.
  * Up to NRPE 4.1 each line adds to the list. Since 4.2 it replaces the list, so our line would lock out other monitoring hosts.
  */
 

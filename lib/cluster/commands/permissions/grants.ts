@@ -38,14 +38,15 @@ export function planCommands(
   host: GrantHost,
 ): string[] {
   const { name, gid, group } = host.account
-  // A directory that must be listed may also be on the way to a file.
+  // One barrier for each path. A directory may lack both `x` and `rx`: the longer one comes last, and wins.
   const barriers = new Map(
     closed
       .flatMap(path => path.barriers)
       .toSorted((one, other) => one.lacks.length - other.lacks.length)
       .map(barrier => [barrier.path, barrier]),
   )
-  // A file keeps its group and gets an ACL if the members use it, or if a new group would let the agent write to it.
+  // `listed` files get an ACL, and `regrouped` ones the group of the agent. A file gets an ACL with --no-door,
+  // if its group may write to it (mode bit 2), or if another group than root and that of the agent has this access.
   const { listed = [], regrouped = [] } = Object.groupBy(barriers.values(), each =>
     host.avoidsHelper || each.groupMode & 2 || (isOpenToGroup(each) && each.gid !== 0 && each.gid !== gid)
       ? 'listed'

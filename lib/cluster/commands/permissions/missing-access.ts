@@ -25,7 +25,7 @@ import { type AccessRecord, emptyAccessRecord } from './record.ts'
 interface HelperSetup {
   readonly program: string
   readonly allow: readonly string[]
-  /** True if keys or NRPE commands need all of `allow`, so that it can leave with them. */
+  /** True if keys or NRPE commands need all of `allow`. --prune may then remove these options when nothing needs them. */
   readonly prunes: boolean
 }
 
@@ -79,7 +79,10 @@ export function prepareAccessTest({ paths }: AccessRecord): () => InaccessiblePa
     )
 }
 
-/** Joins records. Of the files that the checks only stat, it keeps the scripts, so that the way to a private key stays closed. */
+/**
+ * Joins the paths of several records. Of the files that the checks only stat (`see`), it keeps only the executable ones,
+ * so that the directory of a private key stays closed.
+ */
 export function keepFiles(...records: readonly AccessRecord[]): AccessRecord {
   const paths = records
     .flatMap(({ paths }) => [...paths])
@@ -92,7 +95,10 @@ function isProgram(path: string): boolean {
   return about?.isFile() === true && (about.mode & 0o111) !== 0
 }
 
-/** True if the keys and NRPE commands explain all of these calls. Otherwise the user has callers that we do not see. */
+/**
+ * True if the ssh keys and NRPE commands of the user (`needs`) have each option of these calls that needs `--allow` (`risky`).
+ * Otherwise the user has callers that we do not see.
+ */
 function explainsAll(needs: Needs | undefined, calls: readonly AgentCall[]): needs is Needs {
   return (
     needs?.isComplete === true &&
@@ -100,6 +106,7 @@ function explainsAll(needs: Needs | undefined, calls: readonly AgentCall[]): nee
   )
 }
 
+/** Lists the options that the privileged helper allows although nothing needs them. Those that were allowed by hand stay. */
 export function listUnneeded(
   calls: readonly AgentCall[],
   needs: Needs | undefined,

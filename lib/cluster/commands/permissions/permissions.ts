@@ -62,6 +62,8 @@ export async function runPermissions(
 /**
  * Runs the checks of this host as root and records what they read. Then it tests the privileged helper.
  * Finally it becomes the user of the agent and tries to read the same.
+ * Local calls examine this host, and can run in the privileged helper. All others run with the rights of the user.
+ * @param given the check calls on the command line. Without any, the calls come from NRPE, or are typical ones
  */
 async function testHost(
   { user, ssh, 'no-door': avoidsHelper }: OptionValues<typeof permissionsOptions>,
@@ -80,17 +82,17 @@ async function testHost(
   const calls: Calls =
     known.length === 0 && (ssh || avoidsHelper) ? await findUsualCalls(names, probes) : known
   if (calls.length === 0) return refuse(noCalls)
-  const takesAny = calls.some(words => words.join(' ') === 'check_lvs_director')
-  const located = takesAny ? await locateConfig({}, probes) : undefined
+  const hasCallWithoutConfig = calls.some(words => words.join(' ') === 'check_lvs_director')
+  const located = hasCallWithoutConfig ? await locateConfig({}, probes) : undefined
   if (located?.ok === false && located.kind === 'malformed') return refuse(`${located.text}: ${nameFile}`)
   const localCalls = await Promise.all(calls.map(words => parseLocalAgentCall(words, checks)))
-  const ofLocal: AccessRecord = emptyAccessRecord()
-  const ofUser: AccessRecord = emptyAccessRecord()
+  const usedByLocalCalls: AccessRecord = emptyAccessRecord()
+  const usedByOtherCalls: AccessRecord = emptyAccessRecord()
   await Promise.all(
     calls.map(async ([name = '', ...words], at) => {
       const check = await checks[name]?.()
       const surroundings = {
-        probes: recordProbes(probes, localCalls[at] ? ofLocal : ofUser),
+        probes: recordProbes(probes, localCalls[at] ? usedByLocalCalls : usedByOtherCalls),
         colour: false,
       }
       return check && run(check, words, deadline.signal, surroundings)
@@ -103,21 +105,23 @@ async function testHost(
     unneeded: listUnneeded(helperCalls, needs, account),
     ...(await testHelper(helperCalls, needs, account, probes, deadline)),
     programs: neededPrograms.filter(program =>
-      [ofLocal, ofUser].some(({ programs }) => programs.get(program) === false),
+      [usedByLocalCalls, usedByOtherCalls].some(({ programs }) => programs.get(program) === false),
     ),
-    noLog: await lacksLog(ofLocal, probes, deadline),
+    noLog: await lacksLog(usedByLocalCalls, probes, deadline),
     processes: local.length > 0 && (await hidesProcesses(probes)),
     allowedHosts: given.length === 0 && account.name === nrpeUser ? planAllowedHosts(lines) : undefined,
   }
   const listUnseen = prepareAccessTest(
-    found.helper || found.refusals.length > 0 ? ofLocal : emptyAccessRecord(),
+    found.helper || found.refusals.length > 0 ? usedByLocalCalls : emptyAccessRecord(),
   )
-  const listClosed = prepareAccessTest(avoidsHelper ? keepFiles(ofLocal, ofUser) : ofUser)
+  const listClosed = prepareAccessTest(
+    avoidsHelper ? keepFiles(usedByLocalCalls, usedByOtherCalls) : usedByOtherCalls,
+  )
   const testSudo = await prepareSudoTest(avoidsHelper ? local : [], found.programs, account, probes, deadline)
   const host: GrantHost = { ...(await describeHost(account, probes)), avoidsHelper }
   if (host.isRoot) becomeUser(account)
   const ping = await findRefusedPing(
-    avoidsHelper && ofLocal.programs.has('ping') ? ofLocal : ofUser,
+    avoidsHelper && usedByLocalCalls.programs.has('ping') ? usedByLocalCalls : usedByOtherCalls,
     probes,
     deadline,
   )
@@ -129,7 +133,10 @@ async function testHost(
   )
 }
 
-/** Parses a command line as a call of the agent about this host. Returns undefined for any other call. */
+/**
+ * Parses a command line as a call of the agent about this host. Returns undefined for any other call, such as one with -H.
+ * Only for check_vip_conflict, -H does not make a call remote. `risky` lists options as `NAME=VALUE`.
+ */
 async function parseLocalAgentCall(
   words: readonly string[],
   checks: AllowedChecks,

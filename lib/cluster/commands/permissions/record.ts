@@ -61,6 +61,9 @@ export function recordProbes(probes: Probes, asked: AccessRecord): Probes {
   }
 }
 
+/**
+ * Records keepalived.conf and its includes. Their keys are `DIRECTORY\0PATTERN`, and a wildcard needs a listing of the directory.
+ */
 function noteConfig({ sources }: ConfigFiles, note: (path: string, use: AccessKind) => void): void {
   for (const { path } of sources.main) note(path, 'read')
   for (const [key, files] of sources.includes) {

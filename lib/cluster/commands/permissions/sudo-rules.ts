@@ -18,7 +18,9 @@ export const endOfRules: string = 'RULES'
 
 /**
  * Compares the installed rules with those that the calls need, while the process is root.
+ * The rules are in a `file` in /etc/sudoers.d, and in a readable `copy`, which shows the checks that they may use sudo.
  * Call the returned function after the process has become the user: it also tests that sudo follows the rules.
+ * It returns the `rules` to install, or the `refusal` of sudo, or undefined if nothing is missing.
  * @param missing the programs that the printed commands install
  */
 export async function prepareSudoTest(

@@ -30,8 +30,9 @@ import { describeWork, listenForStatus, queryServeStatus, reportToSystemd } from
 const ended: Result = { exitCode: exitCodes.OK, stdout: '' }
 
 /**
- * `lvs-checks serve`. It also calls itself: with `--thread` in each thread, with `--launcher` to start programs,
- * and with `--heir` and `--resume` after its death.
+ * `lvs-checks serve`: one resident process that runs the checks for Nagios, Naemon or Icinga 2.
+ * It also calls itself: with `--thread` in each thread, and with `--launcher` to start programs.
+ * After its death, `--heir` finishes the open jobs of Nagios, and `--resume` ends a pause in which Nagios starts no checks.
  */
 export async function runServe(
   words: readonly string[],
@@ -74,18 +75,21 @@ async function serve(options: ServeOptions, signal: AbortSignal, registry: Check
   const stopped = once(signal, 'abort').then(() => 'stopping')
   const [runner, log] = prepareProcess(options, registry)
   delegateCommands(new Launcher([...selfCommand, 'serve', '--launcher'], log).run)
-  const fronts: CheckReceiver[] = []
-  const describe = () => describeWork(runner, fronts)
+  const receivers: CheckReceiver[] = []
+  const describe = () => describeWork(runner, receivers)
   try {
     // With `recursive`, Node would try for ever below /proc.
     if (!existsSync(options.folder)) mkdirSync(options.folder)
     await using _ = await listenForStatus(options.folder, describe)
     log.event(`lvs-checks serve ${version} has started`)
     await runner.connections.open(join(options.folder, 'ssh'))
-    fronts.push(serveIcinga(options, runner, log), serveNagios(options.nagios, options.folder, runner, log))
+    receivers.push(
+      serveIcinga(options, runner, log),
+      serveNagios(options.nagios, options.folder, runner, log),
+    )
     reportToSystemd(() => formatPhrase(describe().text))
     log.event(await Promise.race([stopped, waitForUpgrade()]))
-    await Promise.all(fronts.map(front => front.stop()))
+    await Promise.all(receivers.map(receiver => receiver.stop()))
     await runner.connections.close()
     log.event(`stopped: ${describe().text}`)
     return ended
@@ -106,7 +110,7 @@ async function serve(options: ServeOptions, signal: AbortSignal, registry: Check
 }
 
 function prepareProcess(options: ServeOptions, registry: CheckLoaders): [Runner, Log] {
-  // By default, two names that no name server answers would block the names of all other checks.
+  // DNS lookups run in this pool. With its default size, two lookups without an answer would block those of all other checks.
   process.env.UV_THREADPOOL_SIZE = '128'
   collectByGrowth()
   const log = openLog()

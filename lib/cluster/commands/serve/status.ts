@@ -19,7 +19,7 @@ const socketIn = (directory: string) => join(directory, 'status')
 /** Describes what this process does. The result contains no command lines, so every user may see it. */
 export function describeWork(
   { turns, threads, connections, counts }: Runner,
-  fronts: readonly CheckReceiver[],
+  receivers: readonly CheckReceiver[],
 ): Finding {
   const { user, system } = process.cpuUsage()
   const [cpuSeconds, memory] = [(user + system) / 1e6, process.memoryUsage.rss()]
@@ -32,7 +32,7 @@ export function describeWork(
     { label: 'cpu', value: cpuSeconds, unit: 's' },
     { label: 'memory', value: memory, unit: 'B' },
   ]
-  const systems = fronts.flatMap(front => front.describe() ?? [])
+  const systems = receivers.flatMap(receiver => receiver.describe() ?? [])
   const actions = [fix('Use --nagios SOCKET or --icinga DIR')]
   const lost = [
     [counts.crowdedOut, 'waited too long for a turn'],
@@ -72,6 +72,7 @@ export async function listenForStatus(directory: string, describe: () => Finding
   return server
 }
 
+/** Asks the running process for its status. CRITICAL means that none listens, so its socket is stale or missing. */
 export async function queryServeStatus(directory: string): Promise<Finding> {
   try {
     return JSON.parse(await text(connect({ path: socketIn(directory), signal: AbortSignal.timeout(5_000) })))

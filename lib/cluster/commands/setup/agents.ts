@@ -68,7 +68,9 @@ export async function prepareKey(
   await new SshKeyInstaller(session, owner).run(renderKeySteps(locateHostList(site.path), [address]))
 }
 
-/** Sets up the agent and its ssh key on one host. Throws `UserError` on failure. */
+/**
+ * Sets up the agent and its ssh key on one host. `opensHelper` enables the privileged helper too. Throws `UserError` on failure.
+ */
 export async function setUpAgent(
   session: SetupSession,
   machine: Machine,

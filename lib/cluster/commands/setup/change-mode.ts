@@ -59,7 +59,10 @@ export async function planLeavingClassic(
   return planModeChange(session, file, 'cluster', edits)
 }
 
-/** Lists what the cluster tool needs in a site file of the six checks: the logins, and the names that later runs have found. */
+/**
+ * Lists what the cluster tool needs in a site file of the six checks: the ssh settings, the real servers that only the record of
+ * the setup has, and as `existing-hosts` those that the user's own objects define.
+ */
 async function listClusterEdits(
   session: SetupSession,
   { site, cluster }: SiteFile & { readonly site: Site },

@@ -66,6 +66,7 @@ async function planAndRunSetup(session: SetupSession, options: SetupOptions): Pr
   if (!options.yes) await confirm(terminal, 'nothing has changed')
   await plan.begin()
   terminal.print('')
+  // A first part only installs the package. The setup asks again if the rest changes other hosts or files (`subjects`).
   if (plan.planRest !== undefined) {
     const { subjects: agreed = [], planRest } = plan
     const [failure] = (await runSteps(session, plan)).failures
@@ -99,7 +100,7 @@ async function planAndRunSetup(session: SetupSession, options: SetupOptions): Pr
   return warnings.length > 0 ? exitCodes.WARNING : exitCodes.OK
 }
 
-/** Throws `UserError` for options that do not fit the mode. */
+/** Returns the function that builds the plan. Throws `UserError` for options that do not fit the mode. */
 function choosePlanner(options: SetupOptions, { site }: SiteFile): typeof planSetup {
   if (options.classic && options['no-classic'])
     throw new UserError('--classic and --no-classic exclude each other')
@@ -130,7 +131,7 @@ function printRemarks({ terminal, notes, warnings }: SetupSession, advice: reado
   }
 }
 
-/** @param state what is true of the hosts if the administrator does not agree */
+/** Throws `UserError` unless the administrator agrees. `state` says what has changed until then. */
 async function confirm(terminal: Terminal, state: string): Promise<void> {
   const answer: string | undefined = await terminal.ask('Continue? [y/N]')
   if (/^y(?:es)?$/i.test(answer?.trim() ?? '')) return

@@ -42,7 +42,7 @@ export function readDirectors(session: SetupSession, words: readonly string[]): 
           const found = await resolve(target, undefined, withinSeconds(5, deadline))
           const aliases: string[] = [login.host, target, ...(found.ok ? found.value : [])]
           return {
-            // A file in the current folder may have the name of the host.
+            // ssh:// marks the word as a host, because a file in the current directory may have the same name.
             word: `ssh://${formatEndpoint(login.host, login.port)}`,
             login,
             machine: session.connections.open(login),

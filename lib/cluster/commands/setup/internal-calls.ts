@@ -23,6 +23,9 @@ import {
 export const internalFlag: string = '--internal'
 const maxSeconds: number = 600
 
+/**
+ * `list` reads the objects of the monitoring system, and `publish` writes ours. `prove` waits until it has checked our services.
+ */
 const calls = {
   async list(
     { monitoring, cluster }: { monitoring: MonitoringInstallation; cluster: string },

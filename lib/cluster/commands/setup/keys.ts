@@ -11,6 +11,7 @@ import type { SshSetupTarget } from '../ssh/script.ts'
 import type { Machine } from './root-shell.ts'
 import type { SetupSession } from './session.ts'
 
+/** The shell function `settle_host` removes a host from the list of those that still have an old key. */
 export class SshKeyInstaller {
   readonly #session: SetupSession
   readonly #owner: string
@@ -31,7 +32,8 @@ export class SshKeyInstaller {
   /**
    * Installs the key on a host, tests the login and saves the host keys.
    * The host sends those through the connection of the administrator, which ssh has verified.
-   * `steps` is a script that adds the key there, and ends with `report_keys`. Throws `UserError` on failure.
+   * `steps` is a script that adds the key there. It ends with `report_keys`, which prints `host key: …`, and `old key` if
+   * the host still has one. `trialSite` is a site file for the test login. Throws `UserError` on failure.
    */
   async give(
     machine: Machine,

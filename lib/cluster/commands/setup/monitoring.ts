@@ -33,6 +33,7 @@ export interface MonitoringInstallation {
   readonly sources: readonly string[]
   readonly isRunning: boolean
   readonly startsAtBoot: boolean
+  /** True if it can send its checks to `lvs-checks serve`. Icinga 2 needs version 2.14. */
   readonly canUseServe: boolean
 }
 
@@ -157,6 +158,7 @@ export async function chooseMonitoring(
   { cluster }: SiteFile,
   earlier: SetupRecord | undefined,
 ): Promise<MonitoringInstallation> {
+  // This file exists once the monitoring system has been reloaded with our objects.
   const isLoaded: boolean = existsSync(locateRecords(cluster).reload)
   const keepsDirectory: boolean = (monitoring ?? earlier?.format) === earlier?.format
   const found = await findMonitoring(

@@ -1,4 +1,7 @@
-/** The steps of `lvs-checks setup` that write or remove the object definitions of Nagios or Icinga 2. */
+/**
+ * The steps of `lvs-checks setup` that write or remove the object definitions of Nagios or Icinga 2.
+ * `session.runHere` runs a script as root on this host. In it, `run` prints and runs a command, and `step` names what may fail.
+ */
 
 import { fix, type Hint } from '@lvs/host/findings'
 import { isSecretOption } from '@lvs/objects/plan'

@@ -64,8 +64,9 @@ export async function planSetup(
   const monitoring: MonitoringInstallation = await chooseMonitoring(options, given, earlier)
   const { file: site, steps: modeChange } = await planLeavingClassic(session, given, directors, monitoring)
   refuseUnsupportedSite(site)
-  const classic = new AgentRecord(session, site.cluster)
-  const hasServers: boolean = options['real-servers'] || classic.agents.some(({ isDirector }) => !isDirector)
+  const classicRecord = new AgentRecord(session, site.cluster)
+  const includesRealServers: boolean =
+    options['real-servers'] || classicRecord.agents.some(({ isDirector }) => !isDirector)
   const opensHelper: boolean = !options['no-door'] && earlier?.opensDoor !== false
   const machines: Machine[] = directors.map(({ machine }) => machine)
   const facts: InstallationFacts[] = []
@@ -76,11 +77,12 @@ export async function planSetup(
     facts.push(own)
     installs.push(...planInstall(session, machine, choosePackage(machine.name, own, files)))
   }
+  // A director without the package cannot describe its real servers, so they come from its IPVS table then.
   const findAddresses = async (): Promise<string[]> =>
     installs.length === 0
       ? queryRealServerAddresses(session, site, directors)
       : readAddresses(facts, directors)
-  const servers = hasServers ? await listServers(session, await findAddresses(), directors) : []
+  const servers = includesRealServers ? await listServers(session, await findAddresses(), directors) : []
   const agents = new AgentPlanner(session, directors, {
     site,
     owner: monitoring.user,
@@ -99,13 +101,14 @@ export async function planSetup(
       planObjects(session, monitoring, site),
       ...serve,
       planVerification(session, monitoring, site, 'agent', () => agents.listReady()),
-      ...(await planRemovals(session, classic, classic.agents, directors)),
+      ...(await planRemovals(session, classicRecord, classicRecord.agents, directors)),
     ],
     async begin() {
       const hadObjects: boolean = await hasObjects(session, monitoring, site.cluster)
       await session.becomeRoot(machines)
       const addresses: string[] =
         site.site === undefined ? [] : [...matchDirectors(site.site, directors).keys()]
+      // Objects and agents from before the first setup were made by hand, and the undo keeps them. So the earlier record wins.
       const hadAgents: boolean = addresses.some(address => existsSync(locateHostKeys(address)))
       const { format, folder } = monitoring
       const start: SetupRecord = {
@@ -115,7 +118,7 @@ export async function planSetup(
         format,
         folder,
         opensDoor: opensHelper,
-        classicAgents: undefinedIfEmpty([...classic.agents]),
+        classicAgents: undefinedIfEmpty([...classicRecord.agents]),
       }
       await session.runHere(`${renderRecordSaving(site.cluster, start)}
 rm -f ${locateRecords(site.cluster).undone}
@@ -199,7 +202,7 @@ class AgentPlanner {
       : [`${subject} Run this command again with --real-servers.`]
   }
 
-  /** The hosts that this run or an earlier one has set up. */
+  /** Lists the agent services of the hosts that this run or an earlier one has set up. Only such hosts have saved host keys. */
   listReady(): ServiceToVerify[] {
     return (this.#needed ?? [])
       .filter(({ address }) => existsSync(locateHostKeys(address)))

@@ -76,6 +76,7 @@ export async function planNewKey(
   }
 }
 
+/** Plans the step for a host with the old key. If its setup has failed halfway (not `isSetUp`), it only loses that key. */
 function planHolder(keys: SshKeyInstaller, holder: KeyHolder, machine: Machine): SetupStep {
   const { address, isSetUp, site } = holder
   return {

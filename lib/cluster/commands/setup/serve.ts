@@ -70,8 +70,8 @@ ${renderServeWait(user)}`
 }
 
 /**
- * Returns one shell command.
- * If serve runs, the command waits until serve works for the monitoring system, or prints why it does not.
+ * Returns a shell command that does nothing unless serve runs.
+ * It waits until serve works for the monitoring system, or prints after 20 tries why it does not.
  */
 export function renderServeWait(user: string): string {
   const status: string = renderCallAs(user, 'serve', '--status')

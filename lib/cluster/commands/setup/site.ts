@@ -1,3 +1,5 @@
+/** Finds, validates, writes and removes the site file of a cluster for `lvs-checks setup`. */
+
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { fix, orElse } from '@lvs/host/findings'

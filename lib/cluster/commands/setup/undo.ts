@@ -45,7 +45,7 @@ export async function planSetupUndo(
     throw new UserError(`this host has no record of a setup for the cluster ${cluster}`, [
       fix('Check --cluster. For a setup by hand, see', 'lvs-checks docs setup'),
     ])
-  // Objects that stay need their agents.
+  // `hadAgents` and `hadObjects`: they were made by hand before the first setup, so they stay. Such objects need their agents.
   const keepsAgents: boolean = start.hadAgents || start.hadObjects
   const monitoring = await findMonitoring(start.format, start.folder).catch(() => undefined)
   const kept: string[] = [
@@ -92,12 +92,12 @@ export async function planAgentsUndo(
   const listed: string[] = (await readHostList(path, session.program.probes)) ?? []
   const { undone } = locateRecords(cluster)
   const finished: string[] = readText(undone).split('\n')
-  // ssh-setup may have set up a finished host again.
-  const isOpen = (address: string): boolean =>
+  // An earlier undo lists the hosts that it has finished. One with saved host keys counts anyway: ssh-setup has set it up again.
+  const needsUndo = (address: string): boolean =>
     !finished.includes(address) || existsSync(locateHostKeys(address))
   const others = await listServers(
     session,
-    listed.filter(address => isOpen(address) && !own.some(each => each.address === address)),
+    listed.filter(address => needsUndo(address) && !own.some(each => each.address === address)),
     directors,
   )
   const titles: string[] = others.map(({ title }) => title)
@@ -105,7 +105,7 @@ export async function planAgentsUndo(
     throw new UserError(`${withVerb(titles, 'has', 'have')} an agent too`, [
       fix('Use --real-servers, so that the undo may log in there'),
     ])
-  const all: SetupServer[] = [...own.filter(({ address }) => isOpen(address)), ...others]
+  const all: SetupServer[] = [...own.filter(({ address }) => needsUndo(address)), ...others]
   const { hosts } = await session.ask(
     address => findDirector(directors, address)?.machine,
     ({ probes, deadline }) =>
@@ -118,6 +118,7 @@ export async function planAgentsUndo(
   )
   const runWithKeys = (script: string): Promise<string> => session.runHere(`${ownKeyFunctions}\n${script}`)
   const planHost = ({ address, title, machine }: SetupServer): SetupStep => {
+    // `neededBy` is another cluster with this host. The host keys only stay if that cluster uses the same address.
     const { neededBy }: Partial<UndoneHost> = hosts.find(host => host.address === address) ?? {}
     const forget = `rm -f ${quoteWord(locateHostKeys(address))}; echo ${quoteWord(address)} >>${undone}`
     return {

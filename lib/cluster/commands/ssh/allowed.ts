@@ -20,6 +20,7 @@ export interface AgentCall {
 
 /**
  * Parses a call and verifies that it is allowed; throws RangeError if not.
+ * Each risky option must be in `allowed`, as `NAME=VALUE`. Only --config with the file that keepalived uses needs no entry.
  * `subject` names the refusing party in the message, such as "this key".
  */
 export async function authorizeCall(
@@ -30,15 +31,18 @@ export async function authorizeCall(
   probes: Probes,
 ): Promise<AgentCall> {
   const call: AgentCall = await readAgentCall(words, subject, checks)
-  const open: string[] = call.risky.filter(option => !allowed.includes(option))
+  const unlisted: string[] = call.risky.filter(option => !allowed.includes(option))
   // Finding the file of keepalived costs time, and most calls do not name it.
-  const used = open.length === 0 ? undefined : await locateConfig({}, probes)
-  const refused = open.find(option => !used?.ok || option !== `config=${used.value.path}`)
+  const used = unlisted.length === 0 ? undefined : await locateConfig({}, probes)
+  const refused = unlisted.find(option => !used?.ok || option !== `config=${used.value.path}`)
   if (refused !== undefined) throw new RangeError(`${subject} does not allow the option ${quote(refused)}`)
   return call
 }
 
-/** Parses a call of the agent and lists its risky options. Throws RangeError if no `--allow` could admit this call. */
+/**
+ * Parses a call of the agent and lists its risky options. Throws RangeError if no `--allow` could admit this call.
+ * --call and --with contain further command lines, which it parses with `isNested`. Only those may be a test request.
+ */
 export async function readAgentCall(
   [name = '', ...words]: readonly string[],
   subject: string,

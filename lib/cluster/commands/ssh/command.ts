@@ -9,8 +9,9 @@ import { splitCommand } from './forward.ts'
 import { sshCommandHelp, sshCommandOptions } from './options.ts'
 
 /**
- * `lvs-checks ssh-command`: the forced command of a key. It starts no shell, and never runs as root by itself.
- * `unanswered` comes from `forwardToHelper`; if it is set, the privileged helper is not queried again.
+ * `lvs-checks ssh-command`: the forced command of a key in authorized_keys. It runs the check in SSH_ORIGINAL_COMMAND, if the key
+ * allows that call. It starts no shell, and never runs as root by itself.
+ * `unanswered` is set if this call has already failed at the privileged helper, which is then not queried again.
  */
 export async function runSshCommand(
   argv: readonly string[],

@@ -24,7 +24,7 @@ export async function renderClusterIds(site: string, probes: Probes): Promise<st
   return `cluster=${identify(site)} shared='${lines.join('\n')}'`
 }
 
-/** Two monitoring hosts may have different site files with the same path. */
+/** Returns the id of a cluster. It includes this host's name: two monitoring hosts may have different site files at one path. */
 function identify(site: string): string {
   return createHash('sha256')
     .update(`${hostname()} ${locateHostList(site)}`)

@@ -25,7 +25,7 @@ export async function forwardCalls(
   let answer = await forwardToHelper(argv, signal)
   while (answer && 'exitCode' in answer && process.env.SSH_ORIGINAL_COMMAND?.startsWith(`env ${stayWord} `)) {
     printResult(programService, { ...answer, stdout: `${answer.stdout}\0${answer.exitCode}` }, Infinity)
-    // The setup waits for each ssh-command before it ends a connection.
+    // Hide `ssh-command` from the command line: the setup takes such a process for a running check, and waits for it.
     process.title = 'lvs-checks: for serve'
     process.env.SSH_ORIGINAL_COMMAND = readCommand() ?? process.exit(0)
     answer = await forwardToHelper(argv, signal)

@@ -32,6 +32,7 @@ export async function planReplacement(path: string, probes: Probes): Promise<Key
     const site: Site = await readSiteFile(each, probes).catch(() => own)
     for (const address of (await readHostList(each, probes)) ?? []) sites.getOrInsert(address, site)
   }
+  // A file ADDRESS+USER has the host keys of a host whose setup is complete (`isSetUp`).
   const ending = `+${setupUser}`
   for (const { name } of listDirectory(setupDirectory))
     if (name.endsWith(ending)) sites.getOrInsert(name.slice(0, -ending.length), own)
@@ -41,17 +42,17 @@ export async function planReplacement(path: string, probes: Probes): Promise<Key
     ])
   const hasBegun: boolean = existsSync(pendingHosts)
   const addresses: string[] = hasBegun ? (readText(pendingHosts).match(/\S+/g) ?? []) : [...sites.keys()]
-  const vipOwners: KeyHolder[] = addresses.map(address =>
-    describeVipOwner(address, sites.get(address) ?? own),
+  const keyHolders: KeyHolder[] = addresses.map(address =>
+    describeKeyHolder(address, sites.get(address) ?? own),
   )
-  // One host may have two addresses. It must get the new key before it loses the old one.
+  // Addresses that get the new key come first: one host may have two, and must get the new key before it loses the old one.
   return {
     hasBegun,
-    holders: vipOwners.toSorted((one, other) => Number(other.isSetUp) - Number(one.isSetUp)),
+    holders: keyHolders.toSorted((one, other) => Number(other.isSetUp) - Number(one.isSetUp)),
   }
 }
 
-function describeVipOwner(address: string, written: Site): KeyHolder {
+function describeKeyHolder(address: string, written: Site): KeyHolder {
   const site: Site = addTransport(
     written,
     addSiteOptions({ ...defaultsOf(directorsOptions), ssh: true }, written),

@@ -36,7 +36,10 @@ export function locateHostList(site: string): string {
   return `${setupDirectory}/${listPrefix}${encodeURIComponent(findRealPath(resolve(site)))}`
 }
 
-/** Returns the hosts that have the key for this site file, and the other clusters that still need some of them. */
+/**
+ * Returns the hosts that have the key for this site file, each with another cluster that still needs it.
+ * `folders` are the directories outside /etc above files that the checks read. `ask` queries the hosts of another site file.
+ */
 export async function planUndo(
   site: string,
   { targets, isIncomplete, files }: ClusterHosts,
@@ -52,7 +55,7 @@ export async function planUndo(
     keys.set(address, await readText(locateHostKeys(address), probes))
   const former: string[] = (listed ?? []).filter(address => keys.get(address) !== undefined)
   const hosts = uniq([...current, ...former]).map(address => {
-    // Two clusters may know one host by different addresses.
+    // Compare the host keys, because two clusters may know one host by different addresses.
     const same = needs.filter(each => keys.get(address) && keys.get(each.address) === keys.get(address))
     return { address, neededBy: same.find(each => each.address === address) ?? same[0] }
   })
@@ -68,7 +71,7 @@ export async function planUndo(
 
 /**
  * Returns the paths of all other site files.
- * Before version 0.11.0, the setup wrote no host lists, so this also searches the usual directories.
+ * A setup by an old version has left no host list, so this also searches the usual directories.
  */
 export async function listOtherSites(site: string, probes: Probes): Promise<string[]> {
   const paths: string[] = (await listNames(setupDirectory, nameLimit, probes))

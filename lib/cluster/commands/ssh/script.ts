@@ -167,6 +167,7 @@ function renderComment(lines: readonly string[]): string {
   return lines.map(line => `# ${line}`).join('\n')
 }
 
+/** Renders the shell functions that give a host the key, test it, and remove the old one. */
 function renderKeyGiving(owner: string): string {
   return `owner=${quoteWord(owner)}
 ${newKeyFunctions}
@@ -188,6 +189,7 @@ set_up() {
 }`
 }
 
+/** Renders a shell function that prints a script for another host: its argument with the variables, and then the steps. */
 function renderPrinter(name: string, steps: string): string {
   return `${name}() {
   printf '%s\\n' user=${setupUser} "$1"

@@ -102,7 +102,7 @@ async function writeScript(
         probes,
         deadline,
       ),
-      vipOwner => listLoginWords(vipOwner.site, given.login),
+      keyHolder => listLoginWords(keyHolder.site, given.login),
     )
   const owner = given.undo ? undefined : await chooseOwner(given.owner, probes, deadline)
   const ask = (path: string) => queryClusterHosts(path, given.login, { ...program, probes }, deadline)
@@ -156,7 +156,8 @@ export async function queryClusterHosts(
   const ask = async (using: Probes): Promise<readonly DirectorSource[]> =>
     (await findCluster({ ...options, 'ssh-option': asLogin }, { probes: using, deadline })).sources
   let sources = await ask(probes)
-  // The restricted key only allows the options of the last setup, and only knows the host keys of that time.
+  // Try again with the login of the administrator: the restricted key only has the options and host keys of the last setup.
+  // `runAsAdmin` is set if the first query has used that login already.
   if (countSilent(sources) > 0 && login === undefined && probes.runAsAdmin === undefined) {
     const asAdmin = await ask(withoutRestrictedKey(probes))
     if (countSilent(asAdmin) < countSilent(sources)) sources = asAdmin

@@ -1,3 +1,9 @@
+/**
+ * The shell code that undoes the setup on a director or a real server. `$record/changes` has a line for each change of the setup.
+ * Its line `user` says whether the user is `new`, from an `old` setup without a record, or `foreign` because it existed before.
+ * The shell functions `run`, `has_user` and those for keys come from `hostScriptPrelude`.
+ */
+
 import {
   helperDirectory,
   helperSettings,
@@ -8,6 +14,7 @@ import {
 import { unitFile } from '../door/unit.ts'
 import { classicRecord, hostScriptPrelude } from './host-start.ts'
 
+/** Shell functions that take the access to files away from the user: its ACLs, and its group. */
 const files: string = String.raw`  has_acl() { ls -ldL "$1" | grep -q '^.\{10\}+'; }
   has_our_group() { [ -e "$1" ] && has_user && [ "$(stat -Lc %g "$1")" = "$(id -g "$user")" ]; }
   remove_acl() {
@@ -32,6 +39,7 @@ const files: string = String.raw`  has_acl() { ls -ldL "$1" | grep -q '^.\{10\}+
     done
   }`
 
+/** Shell functions that remove the packages which the setup has installed. */
 export const removalFunctions: string = String.raw`  is_sudo_used() {
     [ -n "$SUDO_USER" ] || ls /etc/sudoers.d 2>/dev/null | grep -qvx README || getent group sudo wheel | grep -q ':[^:]\+$' ||
       { dpkg --verify sudo || rpm --verify sudo; } 2>/dev/null | grep -q ' /etc/sudoers$'
@@ -54,6 +62,7 @@ export const removalFunctions: string = String.raw`  is_sudo_used() {
     for name in $names; do ! $is_known "$name" >/dev/null 2>&1 || echo "$name stays, because another package needs it." >&2; done
   }`
 
+/** Shell functions that remove the privileged helper, and what a deleted user has left behind. */
 const leftovers: string = `  close_door() {
     if command -v lvs-checks >/dev/null && run lvs-checks door --close --user "$user"; then return; fi
     # The package is gone, or it has version 0.12.0 and the user is gone.

@@ -57,7 +57,7 @@ export async function runStatus(
     ...values,
     help: undefined,
   }
-  const mistake = validatePast(values)
+  const mistake = validateOptions(values)
   if (mistake !== undefined) return refuse(mistake)
   if (values.history) {
     const { showHistory } = await import('./history/list.ts')
@@ -79,6 +79,7 @@ export async function runStatus(
     const taken = { ...found, since: values.since ?? found.since }
     const { saved, failure } = values.save === undefined ? { saved: taken } : await save(values.save, taken)
     const answer = makeStatusResult(
+      // `--certificates ignore` shows the status as if no certificate were about to expire.
       values.certificates === undefined
         ? saved
         : {
@@ -99,7 +100,7 @@ export async function runStatus(
       failed,
       values,
     )
-    // A disk that is full for a moment must not end a wall screen.
+    // With --every, only a failed write of the first run ends the loop: a disk that is full for a moment must not stop it.
     if (values.every === undefined || (failed !== undefined && isFirst))
       return values.from === undefined ? adviseSudo(result, program.probes) : result
     const error = await print(process.stdout, (program.colour ? clearScreen : '') + result.stdout)
@@ -134,9 +135,11 @@ async function findSnapshots(
   )
 }
 
-function validatePast(values: StatusOptions): string | undefined {
-  const stranger = values.state.find(({ rule }) => Object.keys(tables).every(check => !findRule(check, rule)))
-  if (stranger !== undefined) return `--state: unknown rule ${quote(stranger.rule)}`
+function validateOptions(values: StatusOptions): string | undefined {
+  const unknownRule = values.state.find(({ rule }) =>
+    Object.keys(tables).every(check => !findRule(check, rule)),
+  )
+  if (unknownRule !== undefined) return `--state: unknown rule ${quote(unknownRule.rule)}`
   if (values['html-details'] && values.html === undefined) return '--html-details requires --html'
   if (values.at !== undefined && values.every !== undefined) return 'use only one of --at and --every'
   const conflict = (['at', 'from', 'every', 'history'] as const).find(name => values[name])

@@ -64,20 +64,20 @@ async function readSnapshots(path: string, options: ClusterOptions, probes: Prob
 function chooseSnapshots(saved: SavedSnapshot, options: ClusterOptions): SavedSnapshot {
   const all = [saved.snapshot, ...(saved.others ?? [])]
   const chosen = all.filter(({ layout }) => layout.name === (options.cluster ?? layout.name))
-  const stranger = describeUnknownPlannedHost(options, chosen)
+  const unknownHost = describeUnknownPlannedHost(options, chosen)
   const [snapshot, ...others] = chosen.map(snapshot => addOptions(snapshot, options))
   if (snapshot === undefined) {
     const names: string[] = all.map(({ layout }) => layout.name)
     const advice = advise(options.cluster ?? '', names)
     throw new UserError(`--cluster: unknown cluster ${quote(options.cluster ?? '')}, ${advice}`)
   }
-  if (stranger !== undefined) throw new UserError(stranger)
+  if (unknownHost !== undefined) throw new UserError(unknownHost)
   return { ...saved, snapshot, others: saved.others && others }
 }
 
 /**
  * Adds the time of a saved snapshot to the output, so that a person does not take it for the present state.
- * With --from, programs get the same bytes as from the live run.
+ * With --from, it goes to stderr, and only on a terminal (`colour`), so that programs get the same bytes as from the live run.
  */
 export function mentionMoment(
   result: Result,
@@ -95,6 +95,10 @@ export function mentionMoment(
   return { ...result, stdout: write(formatSpan(span) + source) + result.stdout }
 }
 
+/**
+ * Applies --planned, --preference, --leader-script and --state to a saved snapshot.
+ * The hosts of --planned are passed as downtimes, for which a host of another cluster is no error.
+ */
 function addOptions(
   snapshot: Snapshot,
   { planned, preference, 'leader-script': scripts, state }: ClusterOptions,
@@ -122,9 +126,9 @@ export function describeUnknownPlannedHost(
   const lacks = (snapshot: Snapshot, host: string): boolean =>
     snapshot.problem === undefined &&
     findPlannedHosts({ planned: [host], downtimes: [] }, snapshot).problem !== undefined
-  const stranger = planned.find(host => snapshots.every(snapshot => lacks(snapshot, host)))
-  if (stranger === undefined) return undefined
-  return `--planned: unknown host ${quote(stranger)}, lvs-checks status -v shows their names`
+  const unknownHost = planned.find(host => snapshots.every(snapshot => lacks(snapshot, host)))
+  if (unknownHost === undefined) return undefined
+  return `--planned: unknown host ${quote(unknownHost)}, lvs-checks status -v shows their names`
 }
 
 /** Formats a `UserError` with its hint as one line. Any other error is thrown again. */

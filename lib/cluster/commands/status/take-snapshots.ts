@@ -76,14 +76,14 @@ async function takeSiteSnapshots(
 ): Promise<TakenSnapshots | string> {
   const problem = validateCommon(options) ?? validateCluster({ ...options, site: paths[0] })
   if (problem !== undefined) return problem
-  // Each cluster takes its own hosts from a list of downtimes, but would refuse the others in --planned.
+  // Pass --planned as downtimes: a cluster ignores foreign hosts among those, but would refuse them in --planned.
   const shared = { ...options, cluster: undefined, planned: [], downtimes: options.planned }
   const all = await Promise.all(paths.map(site => gather({ ...shared, site }, signal, context)))
-  const stranger = describeUnknownPlannedHost(
+  const unknownHost = describeUnknownPlannedHost(
     options,
     all.map(({ snapshot }) => snapshot),
   )
-  if (stranger !== undefined) return stranger
+  if (unknownHost !== undefined) return unknownHost
   const named: TakenSnapshot[] = nameClusters(all, paths)
   const [snapshot, ...others] = named.map(each => each.snapshot)
   if (snapshot === undefined) return 'no site file is given'
@@ -125,6 +125,7 @@ function describeUnreadable({ text, kind, hint }: Failure): Snapshot {
   return makeFailedSnapshot('lvs', describeFailure(text, actions), Date.now())
 }
 
+/** Takes one snapshot. If the run repeats, it also adds the snapshot of a cluster to the history. */
 async function gather(
   options: ClusterOptions,
   signal: AbortSignal,

@@ -40,7 +40,10 @@ type Options = OptionValues<typeof tryScriptOptions>
 /** The timeout for everything except the script, which has its own. */
 const seconds = 30
 
-/** `lvs-checks try-script`. It is not a check, so no agent, `serve` or restricted key can start it. */
+/**
+ * `lvs-checks try-script`: runs a vrrp_script or a MISC_CHECK once, as keepalived does. Without a name, it lists them.
+ * It is not a check, so no agent, `serve` or restricted key can start it.
+ */
 export async function runTryScript(
   words: readonly string[],
   signal: AbortSignal,
@@ -77,6 +80,7 @@ async function tryScript(
       inspect('List the scripts', 'lvs-checks try-script'),
       fix('Name another file with --config FILE'),
     ])
+  // `users` are the instances that track a vrrp_script. A MISC_CHECK lacks this list, and runs in the checker process.
   const role = script.users === undefined ? 'checkers' : 'vrrp'
   const running = await findImitableKeepalived(located.value, model, role, probes)
   const inherited = running.ok ? await readInherited(running.value, role, version, probes) : running
@@ -152,7 +156,7 @@ async function findImitableKeepalived(
 }
 
 const daemon = /keepalived(?:\.service|\.pid)?(?![\w/.-])/
-const ending = /(?<![\w-])(?:stop|restart|p?kill(?:all)?(?! -0))(?![\w.-])/
+const stopCommand = /(?<![\w-])(?:stop|restart|p?kill(?:all)?(?! -0))(?![\w.-])/
 
 /**
  * True if a script may stop keepalived. This test is wider than the rule script-stops-keepalived, and works for any
@@ -164,7 +168,9 @@ export function mayStopKeepalived(argv: readonly string[], source: string): bool
   if (/^\S*\/killall5(?: -?[\do]|$)/.test(call)) return true
   const lines: string[] = [call, ...source.split('\n')].filter(line => !/^\s*#/.test(line))
   const isInVariable: boolean = lines.some(line => /^\s*(?:local )?\w+=/.test(line) && daemon.test(line))
-  return lines.some(line => ending.test(line) && (daemon.test(line) || (isInVariable && line.includes('$'))))
+  return lines.some(
+    line => stopCommand.test(line) && (daemon.test(line) || (isInVariable && line.includes('$'))),
+  )
 }
 
 const maxLines = 40
@@ -190,7 +196,10 @@ function renderList(scripts: readonly CheckingScript[], path: string): Result {
   return print(exitCodes.OK, [...rows, '', 'Run one of them as keepalived does: lvs-checks try-script NAME'])
 }
 
-/** True if keepalived would count the run as a success. If it has used a shell, that includes "not found" and "not executable". */
+/**
+ * True if keepalived would count the run as a success. If it has used a shell, that includes 126 (not executable) and
+ * 127 (not found). With misc_dynamic, an exit code from 2 only sets the weight.
+ */
 function hasSucceeded(
   { isDynamic }: CheckingScript,
   { usesShell }: ScriptLaunch,
@@ -240,6 +249,7 @@ function renderRun(
   ])
 }
 
+/** Describes what the result does: to the real server of a MISC_CHECK, or to the instances that track a vrrp_script. */
 function describeEffects(
   { users, isDynamic }: CheckingScript,
   isGood: boolean,
@@ -301,7 +311,7 @@ function listDifferences(
   const code: string = source.replace(/^[ \t]*#.*/gm, '')
   const namesIn = (pattern: RegExp): string[] => uniq(code.match(pattern) ?? []).slice(0, 500)
   const used: string[] = namesIn(/(?<=\$\{?)[A-Za-z_]\w*/g)
-  // A shell sets these itself.
+  // The variables that the script assigns, and those that a shell sets itself.
   const assigned: string[] = [...namesIn(/\b[A-Za-z_]\w{0,99}(?==)/g), 'PWD', 'SHLVL', '_']
   const variables: string[] = Object.keys(shell).filter(
     name =>

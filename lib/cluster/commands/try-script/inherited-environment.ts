@@ -27,6 +27,10 @@ export interface ScriptEnvironment {
 const defaultUmask = 0o177
 const fileLimit = 1_048_576
 
+/**
+ * Returns what a script inherits. `role` chooses the child process of keepalived that starts it.
+ * From keepalived 2.4.0 on, a script does not get IFS, LD_PRELOAD and LD_LIBRARY_PATH.
+ */
 export async function readInherited(
   running: Keepalived | undefined,
   role: ChildRole,

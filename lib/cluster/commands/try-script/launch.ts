@@ -45,6 +45,7 @@ export async function planLaunch(
     const line: string = [first, ...rest.map(quoteWord)].join(' ')
     return success({ ...common, path, file: '/bin/sh', argv: ['sh', '-c', line], usesShell: true })
   }
+  // A redirection such as `</dev/tcp/127.0.0.1/80` is no program, so only a shell can run it.
   if (/^<[ \t]*\//.test(written)) return viaShell('/bin/sh', written)
   const isBare: boolean = !written.includes('/')
   const path = isBare ? searchPath(written, inherited) : resolve(inherited.folder, written)
@@ -145,6 +146,7 @@ async function findUser(
   const { user: name, group } = accountOf(script, model)
   const { scriptUser, scriptSecurity } = model.global
   const user = await readEntry('passwd', name)
+  // Without a configured user and without enable_script_security, keepalived uses root if its default user is missing.
   const fallsBack: boolean = script.account === undefined && scriptUser === undefined && !scriptSecurity
   if (!user.ok) return user.kind === 'missing' && fallsBack ? success({ name: 'root', uid: 0, gid: 0 }) : user
   const named = group === undefined ? undefined : await readEntry('group', group)

@@ -7,7 +7,7 @@ export interface CheckingScript extends Script {
   readonly timeout: number
   /** misc_dynamic: exit codes from 2 set the weight. */
   readonly isDynamic?: boolean
-  /** The instances that track a vrrp_script. */
+  /** The instances that track a vrrp_script, except where keepalived ignores the tracker. Absent for a MISC_CHECK. */
   readonly users?: readonly (Tracker & { readonly instance: string })[]
 }
 

@@ -99,6 +99,7 @@ export function listQuestions(options: WhatIfOptions): string[] {
 /** Returns an error message if the options do not fit together. */
 export function validateWhatIf(options: WhatIfOptions): string | undefined {
   const [first, second] = listQuestions(options)
+  // Catches `what-if stop lvs1`, in which `stop` would be taken for the name of a director.
   const verb =
     first === undefined ? questions.find(name => options.config.slice(0, -1).includes(name)) : undefined
   if (verb !== undefined) return `'${verb}' lacks its dashes: use --${verb}`

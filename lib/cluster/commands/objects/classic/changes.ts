@@ -31,6 +31,7 @@ export function describeChanges(
   return describeSurplus('Added', after, before) + describeSurplus('Removed', before, after)
 }
 
+/** Lists, by host, the services in `all` that `others` lacks. */
 function describeSurplus(verb: string, all: readonly Definition[], others: readonly Definition[]): string {
   const known = new Set(others.flatMap(({ host, name }) => [host, `${host};${name}`]))
   const surplus = all.filter(({ host, name }) => host !== undefined && !known.has(`${host};${name}`))
@@ -45,6 +46,7 @@ function describeSurplus(verb: string, all: readonly Definition[], others: reado
   return [...lines.slice(0, maxListed), ...more].map(line => `${line}\n`).join('')
 }
 
+/** Describes the files that stay because the user has edited them. `unmonitored` names what lacks a check because of that. */
 export function describeKept(
   { kept }: PublishReport,
   { files, format }: Publication,

@@ -34,7 +34,9 @@ import { renderClassicSite } from './site-file.ts'
 import { describeSteps } from './steps.ts'
 
 /**
- * @param word the format as the user has typed it
+ * Generates and writes the files, and returns the report with the next steps. The first run also writes a site file.
+ * @param word the format as the user has typed it, which may be `naemon`
+ * @param typed the options of the command line
  * @throws UserError
  */
 export async function makeClassicFiles(
@@ -56,7 +58,8 @@ export async function makeClassicFiles(
     ])
   const earlier = readEarlierOutput({ folder: out, cluster: found.site.cluster, format })
   const family: DistributionFamily = (await probes.thisHost()).family ?? 'debian'
-  // The first command is run again, and must not undo an address that the user has added to its site file.
+  // --monitoring replaces the list in the site file. Without --site, it only does that if it has a new address:
+  // the user may repeat the first command, and that must not undo an address that was added to the file since.
   const overrides: boolean = options.monitoring.some(
     each => typed.site !== undefined || !found.site.monitoring.includes(each),
   )
@@ -70,10 +73,11 @@ export async function makeClassicFiles(
   const input = await inspectCopies(sources, options, program, deadline)
   const checks: Checks = new Map(program.checks.map(check => [check.name, check]))
   const stored: Site = isFirst ? { ...site, directors: sources.map(source => source.given) } : found.site
-  const needed: ObjectsOptions = typed.site === undefined ? omitStored(typed, stored, sources) : typed
+  const optionsToRepeat: ObjectsOptions =
+    typed.site === undefined ? omitStored(typed, stored, sources) : typed
   const regeneration: Regeneration = {
     format: format === 'icinga2' ? format : 'nagios',
-    writeCommand: directors => writeClassicCommand(word, needed, directors, sources),
+    writeCommand: directors => writeClassicCommand(word, optionsToRepeat, directors, sources),
   }
   const whole: SixChecksPlan = planClassic({ site, sources }, regeneration, checks, earlier.hosts)
   const { plan, file: secrets } =
@@ -117,7 +121,7 @@ export async function makeClassicFiles(
   )
 }
 
-/** Several clusters may share a directory. */
+/** Returns the name of the site file. It contains an unusual cluster name, because several clusters may share a directory. */
 function nameSiteFile(cluster: string = emptySite.cluster): string {
   return cluster === emptySite.cluster ? 'site.yaml' : `site-${cluster}.yaml`
 }

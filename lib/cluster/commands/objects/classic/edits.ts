@@ -18,6 +18,9 @@ import { wasMadeFrom } from '../publish/header.ts'
 import { type Definition, listStrings, readDefinitions, readNrpeDefinitions } from './definitions.ts'
 import { renderSettings, type Setting } from './site-file.ts'
 
+/**
+ * Each part is optional: a line for the output, what lacks a check because of it, and the key of the site file that replaces it.
+ */
 interface Difference {
   readonly text?: string
   readonly unmonitored?: string
@@ -33,7 +36,7 @@ interface Comparison {
 }
 
 /** The options that name what is checked. keepalived.conf decides their values. */
-const subjects: readonly string[] = [
+const subjectOptions: readonly string[] = [
   'vip',
   'port',
   'health-check',
@@ -41,13 +44,14 @@ const subjects: readonly string[] = [
   'certificate-server',
   'certificate-name',
 ]
-/** The other options that follow the cluster. */
+/** The other options whose values are derived from the cluster. If one differs, the file may be out of date instead of edited. */
 const derived: RegExp =
   /^(?:method|gateway|tunnel|health-port|connections|director|config|nrpe|generated|regenerate|call)$/
 const ownCommand: RegExp = /^(?:check_(?:lvs|ipvs|vip|keepalived)_|lvs_)/
 const maxLines: number = 20
 
 /**
+ * Describes how an edited file differs from the newly generated `file`.
  * @param edited the whole text of the file that is kept
  * @param format that of the publication
  * @returns what stays unmonitored, and lines to print. Those of the site file come last, and are not indented
@@ -113,6 +117,7 @@ function labelOf({ type, name, host }: Definition): string {
   return `the ${type} ${name}${host === undefined ? '' : ` on ${host}`}`
 }
 
+/** Describes a definition that the edited file lacks. If the user may have an own one, the setting declares that it exists. */
 function describeMissing(wanted: Definition, { old, isCurrent }: Comparison): Difference[] {
   const { type, name, host } = wanted
   const text = `${labelOf(wanted)} is missing`
@@ -120,7 +125,7 @@ function describeMissing(wanted: Definition, { old, isCurrent }: Comparison): Di
   if (type === 'host') return [{ text, setting: hasServices ? [['existing-hosts'], [name]] : undefined }]
   if (host === undefined) return [{ text }]
   if (type === 'command') {
-    // No service calls the further names of a command.
+    // A command may have aliases, which no generated service calls: those without the host, and check_ipvs_drift.
     const isCalled: boolean =
       wanted.call?.check === 'check_lvs_realserver' ? name.endsWith(`_${host}`) : name !== 'check_ipvs_drift'
     return isCalled ? [{ text, unmonitored: `the services that call ${name} on ${host}` }] : []
@@ -139,7 +144,7 @@ function describeSurplus(old: Definition): Difference[] {
 function listBrokenCalls({ old, wanted }: Comparison): Difference[] {
   const byHost = Map.groupBy(wanted.values(), ({ host }) => host)
   return [...old.values()].flatMap(({ name, host, command = '' }) => {
-    // The file of a host has further names for some of the commands that its services call.
+    // The NRPE file of a host also has aliases: check_ipvs_drift for `tableCommand`, and shorter names without the VIP or host.
     const called: string = command === 'check_ipvs_drift' ? tableCommand : command
     const exists: boolean = (byHost.get(host) ?? []).some(each => `${each.command}_`.startsWith(`${called}_`))
     if (exists || !ownCommand.test(command)) return []
@@ -150,7 +155,9 @@ function listBrokenCalls({ old, wanted }: Comparison): Difference[] {
   })
 }
 
-/** The line is a comment after `lvs-checks permissions` has copied its addresses. */
+/**
+ * Compares allowed_hosts of an NRPE file. A comment counts too: `lvs-checks permissions` leaves one after moving the addresses.
+ */
 function compareAllowed(edited: string, { path, text }: GeneratedFile): Difference[] {
   const [had = [], needed = []]: string[][] = [edited, text].map(
     each => /^#?allowed_hosts=(.*)/m.exec(each)?.[1]?.match(/[^\s,]+/g) ?? [],
@@ -196,6 +203,7 @@ function compare(old: Definition, wanted: Definition, files: Comparison): Differ
   ]
 }
 
+/** Compares the options of two calls. `false` stands for an option that the edited file lacks. */
 function compareOptions(
   old: CheckCall,
   call: CheckCall,
@@ -211,11 +219,11 @@ function compareOptions(
     const write = (values: readonly string[]): string =>
       quoteWords(values.flatMap(each => (each === 'true' || isSecret ? `--${name}` : [`--${name}`, each])))
     const lacking: string[] = needed.filter(each => !had.includes(each))
-    const isSubject: boolean = subjects.includes(name)
+    const isSubject: boolean = subjectOptions.includes(name)
     const mayBeEdit: boolean = files.isCurrent || (value !== false && !isSubject && !derived.test(name))
     if (!mayBeEdit && !isSubject && derived.test(name))
       return [{ text: `${label}: --${name} is out of date` }]
-    // Only a flag can be switched off.
+    // The site file can switch off a flag, but cannot remove an option with a value.
     const hasKey: boolean = mayBeEdit && (value !== false || call.options[name] === true)
     const path = hasKey && !isSecret ? locateOptions(wanted, call, files) : undefined
     return [

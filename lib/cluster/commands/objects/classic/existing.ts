@@ -9,7 +9,10 @@ import { readOwnConfiguration } from '../publish/earlier-output.ts'
 import { type Definition, readDefinitions } from './definitions.ts'
 import { renderSettings, type Setting } from './site-file.ts'
 
-/** Returns the warning, with the lines for the site file. It only knows the files that this user can read. */
+/**
+ * Returns the warning with the lines for the site file, or an empty text. It only knows the files that this user can read.
+ * `host.exists` means that the site file already lists a host under `existing-hosts`.
+ */
 export function describeExisting(
   format: Format,
   plan: SixChecksPlan,
@@ -38,7 +41,8 @@ export function describeExisting(
       .filter(service => services.has(`${name};${service}`) && !hasService(name, service, site))
     return host.exists && twice.length === 0 ? [] : { host, name, twice }
   })
-  // A name that the site file has must be changed there.
+  // `added`: new lines in the site file are enough, because the name is the same, or is a default such as `lvs-rs-192.0.2.21`.
+  // `renamed`: the host has another name in the site file, which the user must change there.
   const { added = [], renamed = [] } = Object.groupBy(found, ({ host, name }) =>
     name === host.name || (host.kind !== 'director' && host.name.endsWith(`-${host.address}`))
       ? 'added'

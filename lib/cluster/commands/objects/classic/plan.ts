@@ -26,7 +26,7 @@ import { describeCluster } from '#load/plan/plan-layout.ts'
 import { validateCalls, validatePlan } from '../validate-plan.ts'
 import { secondsOf } from '../write/agent-commands.ts'
 
-/** A change reaches the directors one after the other. So the service Configuration waits for so many check intervals. */
+/** The attempts of the service Configuration. They are many, because a change reaches the directors one after the other. */
 const changeAttempts: number = 10
 
 /** How the files are generated again. */
@@ -37,6 +37,7 @@ export interface Regeneration {
 }
 
 /**
+ * Returns the hosts, services and NRPE commands. Each director also gets a command that describes its configuration.
  * @param earlierHosts the names in the files of an earlier run
  * @throws UserError
  */
@@ -47,7 +48,7 @@ export function planClassic(
   earlierHosts?: ReadonlySet<string>,
 ): SixChecksPlan {
   const base: Plan = makePlan(sources, site, earlierHosts)
-  // planSixChecks() has notes about the hosts that are gone.
+  // A setting that names a host which is gone is no error here: planSixChecks() has a note about it.
   const mismatches = base.mismatches.filter(({ isAboutNames }) => !isAboutNames)
   const withoutHosts: Site = { ...site, systems: {}, nrpe: { ...site.nrpe, ports: {} }, ssh: emptySite.ssh }
   validatePlan({ ...base, mismatches }, withoutHosts, checks)
@@ -72,7 +73,10 @@ export function planClassic(
   }
 }
 
-/** Plans the service Configuration. It reads neither the site file nor a copy. */
+/**
+ * Plans the service Configuration, which compares the directors with each other and with the generated files (`generated`).
+ * It reads neither the site file nor a copy, so its options contain all that it needs.
+ */
 function planConfiguration(
   plan: Plan,
   sources: readonly DirectorSource[],
@@ -85,7 +89,7 @@ function planConfiguration(
     return { ...source, given: { ...source.given, name, address } }
   })
   const config: string[] = plan.directors.map(director => writeDirector(director, site))
-  // The site file accepts a difference in the same way as for a service that compares two copies.
+  // The user accepts a difference with the option `state` of check_keepalived_config. Its rules `pair-*` compare directors.
   const { state = [] } = dropSwitchedOff(site.options.check_keepalived_config)
   const { timeout } = dropSwitchedOff(site.options.check_lvs_cluster)
   const options: CheckCall['options'] = {

@@ -12,7 +12,10 @@ const head: string = `# The settings of this cluster. Edit this file, and run th
 # To use an example, remove its #. All keys: lvs-checks docs site-file
 `
 
-/** @param more further keys, which win over those of the site */
+/**
+ * Returns the YAML of a site file, with examples and with the open questions of the plan (`advice`) as comments.
+ * @param more further keys, which win over those of the site
+ */
 export function renderClassicSite(
   site: Site,
   plan: SixChecksPlan,
@@ -39,13 +42,16 @@ export function renderClassicSite(
   const { 'real-servers': servers, vips, services, hosts, ...settings } = others
   const { 'existing-hosts': existingHosts, 'existing-services': existingServices, ...rest } = settings
   const [first = ''] = plan.directors.map(({ name }) => name)
-  const joined: string = plan.advice
+  const suggestedServerLines: string = plan.advice
     .flatMap(({ section, lines }) => (section === 'real-servers' ? lines : []))
     .join()
+  // Lists the hosts with a default name, such as `lvs-rs-192.0.2.21`, unless a question already has a line for them.
   const listUnnamed = (kind: PlanHost['kind']): PlanHost[] =>
     plan.hosts
       .filter(host => host.kind === kind && host.name.endsWith(`-${host.address}`))
-      .filter(({ addresses }) => !addresses.some(each => joined.split(/[\s,"[\]]/).includes(each)))
+      .filter(
+        ({ addresses }) => !addresses.some(each => suggestedServerLines.split(/[\s,"[\]]/).includes(each)),
+      )
       .slice(0, maxExamples)
   return [
     head + renderKeys({ cluster, mode, monitoring, ...rest }),
@@ -125,7 +131,9 @@ function listQuestions({ advice }: SixChecksPlan, section: Advice['section']): s
   ])
 }
 
-/** Prefers a pool without a question, so that both lines can be used without repeating a key. */
+/**
+ * Returns an example of pool thresholds. It prefers a pool without a question, so that both lines work without repeating a key.
+ */
 function listPoolExample({ balanced, advice }: SixChecksPlan): string[] {
   const asked: string[] = advice.flatMap(({ lines }) => lines)
   const keys: string[] = keysOf(balanced)

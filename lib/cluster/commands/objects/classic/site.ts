@@ -1,3 +1,5 @@
+/** Adapts the site and its directors for `--classic`: the transport, and the names and addresses of the hosts. */
+
 import { parseAddress, parseHost } from '@lvs/host/addresses'
 import { hasNamed, namesOf } from '@lvs/host/data'
 import { fix } from '@lvs/host/findings'
@@ -22,7 +24,7 @@ interface Cluster {
 
 /**
  * Adapts the site for --classic: each check notifies, and runs by NRPE as an ordinary user, who cannot read the firewall.
- * @param hosts the values of --host
+ * @param hosts the values of --host NAME=ADDRESS. Each gives a director its address, or names a VIP, or else a real server
  * @param family the OS family of this host
  * @throws UserError
  */
@@ -106,7 +108,10 @@ export function nameAfterFiles(
   }
 }
 
-/** True if the address of a director comes from an instance whose VIPs are all on other interfaces than its adverts. */
+/**
+ * True if the address of a director comes from the unicast settings of an instance whose VIPs are all on other interfaces than
+ * its adverts. The monitoring then uses the name of the director instead of the address on this dedicated link.
+ */
 function isOnHeartbeatLink(director: NamedDirector | undefined): boolean {
   const instance = director?.copy?.model.instances.find(
     ({ unicastSource, unicastPeers }) => unicastSource ?? unicastPeers[0],

@@ -45,13 +45,14 @@ export function describeSteps(run: Run, local: DistributionProfile, isNaemon: bo
     ...Map.groupBy(all, ({ name }) => systems[systemOf(name, site) ?? 'debian']),
   ]
   const addresses = new Set(plan.hosts.map(({ address }) => address))
-  const left = [...report.written, ...report.removed].flatMap(path => {
+  // The earlier NRPE files for addresses that the monitoring does not use any more. Their installed copies must be removed.
+  const ofFormerAddresses = [...report.written, ...report.removed].flatMap(path => {
     const address: string | undefined = findAgentAddress(path, old.get(path))
     return address === undefined || addresses.has(address) ? [] : { path, address }
   })
-  const obsolete: string[] = left.map(({ address }) => nameOnHost(address, site))
+  const obsolete: string[] = ofFormerAddresses.map(({ address }) => nameOnHost(address, site))
   const known = new Set(plan.hosts.flatMap(host => host.addresses))
-  const gone: string[] = left.flatMap(({ path, address }) =>
+  const gone: string[] = ofFormerAddresses.flatMap(({ path, address }) =>
     due.has(path) || known.has(address) ? [] : basename(path, '.cfg'),
   )
   const hasObjects: boolean = due.values().some(path => /^(?:nagios|icinga2)\//.test(path))
@@ -109,7 +110,10 @@ function describeCopyStep(hosts: readonly PlanHost[], { site, publication }: Run
   ]
 }
 
-/** @param obsolete the names of installed files that may be on these hosts, and that no new file overwrites */
+/**
+ * Returns the step that installs the NRPE files on their hosts.
+ * @param obsolete the names of installed files that may be on these hosts, and that no new file overwrites
+ */
 function describeAgentStep(
   hosts: readonly PlanHost[],
   system: DistributionProfile,
@@ -131,7 +135,7 @@ function describeAgentStep(
   ]
 }
 
-/** Removes the copies in the home directory too, because a later step would install them again. */
+/** Returns the command that removes NRPE files, also from the home directory: a later step would install those copies again. */
 function renderRemoval(names: readonly string[], directory: string): string {
   return `sudo rm -f ${quoteWords(uniq(names).flatMap(name => [name, join(directory, name)]))}`
 }
@@ -191,7 +195,7 @@ interface Inclusion {
   readonly unit: string
 }
 
-/** The Nagios of Red Hat reads no conf.d. */
+/** Returns the paths and commands for Nagios. It may need a cfg_dir line, because the Nagios of Red Hat reads no conf.d. */
 function describeNagios({ nagios: { folder, main, program, unit } }: DistributionProfile): Inclusion {
   return {
     directory: folder,
@@ -204,7 +208,7 @@ function describeNagios({ nagios: { folder, main, program, unit } }: Distributio
   }
 }
 
-/** `icinga2 node wizard` turns conf.d off. Its other files must stay off. */
+/** The same for Icinga 2. `icinga2 node wizard` turns conf.d off, so `include` names only our files: the others must stay off. */
 const icinga: Inclusion = {
   directory: '/etc/icinga2/conf.d',
   main: '/etc/icinga2/icinga2.conf',

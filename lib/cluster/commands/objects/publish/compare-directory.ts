@@ -46,7 +46,7 @@ export interface DirectoryComparison {
 
 /**
  * Compares a directory with the files that belong in it.
- * @param folder absolute, without symbolic links
+ * @param directory absolute, without symbolic links
  */
 export function compareOutputDirectory(
   publication: Publication,
@@ -72,6 +72,7 @@ export function compareOutputDirectory(
   return { changes, unchanged, kept, refused: [...refused, ...renamed], ...others }
 }
 
+/** Returns the change for one file: undefined if it is up to date, and `kept` if it was edited and `keepsEdits` is set. */
 function compare(
   file: GeneratedFile,
   publication: Publication,
@@ -106,7 +107,9 @@ function isEdited(old: string, file: GeneratedFile, { cluster }: Publication): b
   return !header.isIntact && (header.cluster ?? cluster) === cluster && !hasText(old, file)
 }
 
-/** True if a file has the new text below its header, as it does when the site file has got its edits. */
+/**
+ * True if a file has the new text below its two header lines. That happens after the user has moved the edits to the site file.
+ */
 function hasText(old: string, { text }: GeneratedFile): boolean {
   return old.replace(/^.*\n.*\n/, '') === text
 }
@@ -154,7 +157,8 @@ function refuseRenamed(name: string, old: string, cluster: string): UserError {
 
 /**
  * Finds files that an earlier run for the same cluster and format has made, and that are not made any more. `renamed` are
- * those of other clusters with the same hosts.
+ * those of other clusters with the same hosts. A header without a cluster marks a file that all clusters share.
+ * `isIntact` means that the checksum in the header fits, so nobody has edited the file.
  */
 function findObsolete(
   { files, cluster, format, removesShared }: Publication,

@@ -1,3 +1,5 @@
+/** Replaces the generated files in an output directory, all or none: it locks, compares, stages, verifies and renames. */
+
 import {
   closeSync,
   existsSync,
@@ -125,7 +127,7 @@ async function verify(candidate: StagedPublication): Promise<Verification> {
       return (await import('./verify-each-file.ts')).verifyEachFile(format, candidate)
     case 'grafana':
     case 'nrpe':
-      // They cannot verify a file. renderNrpe() has refused lines that it would cut.
+      // Neither program can verify a file. renderNrpe() has already refused each line that NRPE would cut.
       return { kind: 'unasked' }
   }
 }
@@ -212,7 +214,9 @@ function makeDirectoryOf(path: string, made: string[]): void {
   inDirectoryOf(directory, (place, above) => {
     mkdirSync(place, 0o700)
     made.push(directory)
-    inDirectoryOf(path, (_, descriptor) => give(descriptor, fstatSync(above), fstatSync(above).mode & 0o777))
+    inDirectoryOf(path, (_, descriptor) =>
+      setOwnerAndMode(descriptor, fstatSync(above), fstatSync(above).mode & 0o777),
+    )
   })
 }
 
@@ -223,7 +227,7 @@ function write({ path, text, mode, owner, group }: FileChange): void {
       writeFileSync(descriptor, text)
       const { uid, gid } = owner ?? fstatSync(directory)
       if (group !== undefined) fchownSync(descriptor, -1, group)
-      give(descriptor, { uid, gid: group ?? gid }, mode)
+      setOwnerAndMode(descriptor, { uid, gid: group ?? gid }, mode)
       fsyncSync(descriptor)
     } finally {
       closeSync(descriptor)
@@ -232,7 +236,11 @@ function write({ path, text, mode, owner, group }: FileChange): void {
 }
 
 /** Sets the mode of a file and, as root, its owner. Only root can change the owner. */
-function give(descriptor: number, { uid, gid }: NonNullable<FileChange['owner']>, mode: number): void {
+function setOwnerAndMode(
+  descriptor: number,
+  { uid, gid }: NonNullable<FileChange['owner']>,
+  mode: number,
+): void {
   if (isRoot) fchownSync(descriptor, uid, gid)
   fchmodSync(descriptor, mode)
 }

@@ -1,3 +1,5 @@
+/** What the verifiers of Nagios, Icinga 2, sudoers and Prometheus share, to test new files before they replace the old ones. */
+
 import { fix } from '@lvs/host/findings'
 import { type CommandResult, findProgram, runCommand } from '@lvs/host/probes'
 import { UserError } from '@lvs/objects/site'
@@ -33,7 +35,7 @@ export function swapOf({ changes, removals }: DirectoryComparison): FileSwap {
   }
 }
 
-/** The refusal for `--remove`. @param errors those of the monitoring system */
+/** Builds the refusal for `--remove`, with the errors of the monitoring system. */
 export function refuseRemoval(system: string, errors: readonly string[]): UserError {
   return new UserError(
     `${system} rejects its configuration without the generated files`,

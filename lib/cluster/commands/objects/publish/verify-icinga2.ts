@@ -86,6 +86,7 @@ export async function verifyIcinga2(candidate: StagedPublication): Promise<Verif
       [inspect('Check who may read them', `ls -l ${quoteWord(folder)}`)],
       unread,
     )
+  // Icinga's dump names the file of each object. A new file that it does not name is probably not included.
   const dump = readFile(join(cache, 'icinga2.debug'), dumpLimit)
   const unused = paths.filter(path => dump.ok && !dump.value.includes(`"${join(to, relative(from, path))}"`))
   const remarks = unused.map(

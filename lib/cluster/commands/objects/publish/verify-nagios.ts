@@ -45,7 +45,7 @@ export async function verifyNagios(candidate: StagedPublication): Promise<Verifi
   if (swapped === undefined)
     return { ...unverified(`${main} does not include ${folder}`), hint: adviseInclude(main, folder) }
   const isRemoval: boolean = publication.files.length === 0
-  // The copy lacks these lines, but Nagios would miss their files.
+  // Find the cfg_file lines for removed files. The copy lacks them, but the real nagios.cfg would then name a missing file.
   const named = [...text.matchAll(/^\s*cfg_file\s*=(.*)$/gm)].filter(([, path = '']) =>
     swapOf(survey).removed.has(findRealPath(resolve(dirname(main), path.trim()))),
   )
@@ -115,7 +115,7 @@ function refuseEmpty(
   { survey, folder }: StagedPublication,
 ): UserError {
   const sample: string = resolve(dirname(main), 'objects/localhost.cfg')
-  // Another host might have the same name, and the sample needs the templates beside it.
+  // Only suggest the sample if no host is left that might have the same name, and if Nagios reads the templates that it needs.
   const fits: boolean =
     existsSync(sample) &&
     report.includes('There are no hosts defined') &&
@@ -169,7 +169,7 @@ function adviseLongNotifications(text: string, main: string, { files }: Publicat
  */
 function adviseInclude(main: string, directory: string): Hint | undefined {
   if (!directory.startsWith(`${realpathSync(dirname(main))}/`)) return undefined
-  // The output cannot contain the character for a redirection.
+  // The command uses sed, because the output of a check cannot contain the > of a redirection.
   return [fix('Let Nagios read this directory', commandLine('sed', '-i', `$a cfg_dir=${directory}`, main))]
 }
 

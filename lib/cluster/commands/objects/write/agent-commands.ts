@@ -21,7 +21,7 @@ export function renderAgentFiles(plan: ClusterPlan, site: Site, checks: Checks):
   ])
 }
 
-const week = 7 * 86_400
+const historySeconds = 7 * 86_400
 
 /** The commands with which the monitoring host asks for all checks at once. Only a director has a description. */
 function renderClusterCommands(
@@ -41,7 +41,7 @@ function renderClusterCommands(
   const boot = render(agentCommands.boot, named => bootWords(named, seconds))
   const readiness = renderLine(agentCommands.readiness, readinessWords(seconds), directory)
   if (description === undefined) return [status, boot, readiness]
-  const history = render(agentCommands.history, named => agentWords(named, seconds, week))
+  const history = render(agentCommands.history, named => agentWords(named, seconds, historySeconds))
   const describe = renderLine(agentCommands.describe, describeWords(description, seconds), directory)
   return [status, history, omitIfTooLong(describe), boot, readiness]
 }
@@ -54,6 +54,7 @@ function omitIfTooLong(line: string): string {
   return Buffer.byteLength(line.trimEnd()) > nrpeLineBytes ? '' : line
 }
 
+/** Renders the commands for a director that serves VIPs itself: one checks these services, and one sends their test requests. */
 function renderLocal(
   local: ClusterHost['local'],
   directory: string | undefined,

@@ -30,7 +30,7 @@ const roles: Meanings = {
   [roleNumbers.FAULT]: ['FAULT', 'orange'],
 }
 /** The value for a state that is neither OK nor an alarm. */
-const remark = -1
+const neutralState = -1
 /** The maximum number of lines in a chart. With more, it is unreadable. */
 const maxLines = 20
 const withoutCounters = 'No counters: the agents need sudo for ipvsadm'
@@ -99,17 +99,18 @@ function listVariables(cluster: string): object[] {
 }
 
 function listOverview({ oldest }: MetricsTiming): Panel[] {
-  // node_exporter keeps serving the last file, which must not look like a current OK result.
+  // Drops metrics that are older than `oldest` seconds. node_exporter keeps serving the last file, which must not look current.
   const fresh = (expr: string): string => `(${expr}) and on () (${age} <= ${oldest})`
   const orElse = (expr: string, label: string, text: string, value: string): string =>
     `(${expr}) or on () label_replace(${value}, "${label}", "${text}", "", "")`
+  // Selects the verdict as text, with its state as the value. A `qualified` verdict has no alarm, but is not confirmed.
   const judge = (question: Question): string => {
     const words = (isQualified: boolean): string =>
       `max by (verdict) (${ofCluster('lvs_cluster_verdict_info', `, question="${question}", qualified="${isQualified}"`)})`
     const state = `scalar(max(${ofCluster(`lvs_cluster_${question}_state`)}))`
-    return fresh(`${words(false)} * ${state} or ${words(true)} * ${remark}`)
+    return fresh(`${words(false)} * ${state} or ${words(true)} * ${neutralState}`)
   }
-  const verdicts: Meanings = { ...states, [remark]: ['no alarm, not confirmed', 'blue'] }
+  const verdicts: Meanings = { ...states, [neutralState]: ['no alarm, not confirmed', 'blue'] }
   const verdict = (question: Question, title: string, description: string): Panel =>
     tile(
       { title, description, size: [9, 5] },
@@ -123,7 +124,7 @@ function listOverview({ oldest }: MetricsTiming): Panel[] {
     ofCluster('lvs_cluster_cause'),
     ofCluster('lvs_cluster_weakness_info'),
     `${named('lvs_cluster_error_info', '$1')} * 3`,
-    `${named('lvs_cluster_maintenance_info', 'in maintenance')} * ${remark}`,
+    `${named('lvs_cluster_maintenance_info', 'in maintenance')} * ${neutralState}`,
   ].join(' or ')})`
   return [
     verdict(
@@ -162,7 +163,7 @@ function listOverview({ oldest }: MetricsTiming): Panel[] {
           expr: fresh(
             orElse(causes, 'rule', 'nothing is broken', `max(${ofCluster('lvs_cluster_state')}) == 0`),
           ),
-          meanings: { ...states, [remark]: ['planned', 'blue'] },
+          meanings: { ...states, [neutralState]: ['planned', 'blue'] },
         },
       ],
       true,
@@ -194,8 +195,8 @@ function listServices(step: number): Panel[] {
       [
         {
           title: 'Clients',
-          expr: `${highest(ofServices('lvs_service_state'))} or ${highest(ofServices('lvs_service_info'))} * ${remark}`,
-          meanings: { ...states, [remark]: ['not checked', 'text'] },
+          expr: `${highest(ofServices('lvs_service_state'))} or ${highest(ofServices('lvs_service_info'))} * ${neutralState}`,
+          meanings: { ...states, [neutralState]: ['not checked', 'text'] },
         },
         { title: 'Response time', expr: responseTime, unit: 's' },
         {

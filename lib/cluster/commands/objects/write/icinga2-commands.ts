@@ -1,3 +1,5 @@
+/** Renders the CheckCommands of Icinga 2 from the option tables of the checks. */
+
 import type { AnyMode, Check } from '@lvs/checks/runtime'
 import { modeWordsOf } from '@lvs/objects/plan'
 import {
@@ -23,7 +25,10 @@ import { catchUpLines } from './icinga2-zone.ts'
 /** Options that make no sense for a monitoring system. */
 const unused = ['output', 'version', 'help', 'agent', 'service-of']
 const serveTemplate = 'lvs_serve'
-/** The custom variable in which a numbered service names its main service. */
+/**
+ * The custom variable in which a numbered service names its main service, Clients or Redundancy.
+ * A numbered service only notifies about a new problem during an alarm of its main service.
+ */
 export const mainServiceVariable: string = 'lvs_main_service'
 
 const [serviceHost, isMisplaced] = ['lvs_service_host', 'lvs_service_is_misplaced']
@@ -32,8 +37,8 @@ export const aboutServiceOf: string =
 export const hostOfService: string = 'macro("$address$") || macro("$address6$") || macro("$host.name$")'
 
 /**
- * Returns the condition under which a service may not check its host. Only then the check gets --service-of, which an older
- * agent would refuse.
+ * Returns an expression of Icinga that is true if a service may examine another machine than its host, as it does without
+ * a command_endpoint. Only then the check gets --service-of, which an older agent would refuse.
  * @param hostname the variable that turns the command into a host check. A service inherits it from its host.
  */
 export function testMisplaced(hostname?: string): string {
@@ -119,6 +124,9 @@ function renderCommand(check: Check, mode: AnyMode, nameOf?: (name: string) => s
 
 const macro = (variable: string): string => icingaString(`$${variable}$`)
 
+/**
+ * Renders an option as arguments of a CheckCommand. The type `maybe` has an optional value, so it gets two: `--ssl` and `--ssl=`.
+ */
 function renderArgument(name: string, option: Option, variable: string): string[] {
   const about = describe(name, option)
   const own = macro(variable)
@@ -169,6 +177,7 @@ function describe(name: string, option: Option): string {
  * Renders the template for the CheckCommands.
  * Before each check, it chooses ifw-api if `lvs-checks serve` has published its offer file, and otherwise the plugin.
  * A master always resolves the macros as for the plugin, so each agent chooses for itself.
+ * In `choose`, `args[at]` are the resolved macros, which are null for a local check, and `args[at + 1]` says whether to use them.
  */
 function renderServeTemplate(name: string): string {
   return `// While \`lvs-checks serve\` runs on this host, Icinga 2.14 and later start no process for these checks.

@@ -1,6 +1,6 @@
 /**
  * Renders the Icinga 2 configuration of the services that send the notifications of a cluster.
- * A question (clients or redundancy) is a group of such services.
+ * A question (clients or redundancy) is a group of such services: a main one, and numbered ones for problems during its alarm.
  */
 
 import { namesOf } from '@lvs/host/data'
@@ -10,7 +10,12 @@ import type { ClusterPlan, ClusterService, PlanAlarmServices, PlanReminder } fro
 import { memoryLabel, receiptLabel } from '#wire/alarm-state.ts'
 import { listAgentHosts } from '../agents.ts'
 
-/** Renders the variable for `--previous`. Icinga computes it before each check. */
+/**
+ * Renders the variable for `--previous`, which Icinga computes before each check: `HARD,STAMP,CRITICAL,OK,OK,LINE`.
+ * It has the state type of the main service, a stamp, the state of each service, and the last output line with the alarm state.
+ * The stamp changes with each notification. It is empty while an acknowledgement holds notifications back.
+ * `/CRITICAL` after it means that a user would not get the next notification with that state.
+ */
 export function renderPrevious({ services }: PlanAlarmServices): string[] {
   const [{ host = '' } = {}] = services
   return [
@@ -52,8 +57,8 @@ export function renderDowntimes(plan: ClusterPlan, command: 'lvs_cluster' | 'lvs
 }
 
 /**
- * True if a question has its own contacts or hours, and so needs its own notifications.
- * The rule that Debian installs uses the same ones for all services of a host.
+ * True if a question has its own contacts or hours, and so needs its own notifications: the rule that Debian installs uses the
+ * same ones for all services of a host. Contacts with `isAdded` do not count, because they are notified beside the usual ones.
  */
 export function hasOwnNotifications({ questions }: ClusterPlan): boolean {
   return questions.some(({ contacts, period, isAdded }) => !isAdded && (contacts ?? period) !== undefined)
@@ -62,7 +67,7 @@ export function hasOwnNotifications({ questions }: ClusterPlan): boolean {
 /** Notifications for the services of each question, if the site file gives one its own contacts or hours. */
 export function renderNotifications(plan: ClusterPlan, site: Site): string[] {
   const isOwn: boolean = hasOwnNotifications(plan)
-  // Otherwise the rules of the site notify the contacts of the cluster.
+  // A question without its own Notification is left to the user's rules, which notify the contacts of the cluster.
   const questions = plan.questions.filter(({ contacts }) => isOwn || contacts !== undefined)
   const certificates = isOwn ? plan.certificates : undefined
   const render = (

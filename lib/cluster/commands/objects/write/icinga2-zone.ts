@@ -13,8 +13,9 @@ const hasTwoNodes: string =
   'get_objects(Zone).any(each => len(each.endpoints) > 1 && NodeName in each.endpoints)'
 
 /**
- * Renders the variables for `--memory`.
- * With two nodes, the notification state stays in the output, and Icinga's own e-mail command gets only the other lines.
+ * Renders the variable for `--memory`, which makes the check save its alarm state in the state directory instead of printing it.
+ * With two nodes, or with `notify.memory: output`, that state stays in the output.
+ * The second variable gives Icinga's own e-mail command the output without such lines.
  */
 export function renderMemory({ notify, cluster }: Site): string[] {
   const ofZones: string[] = [
@@ -29,7 +30,7 @@ export function renderMemory({ notify, cluster }: Site): string[] {
   ]
 }
 
-/** The value of `--handover`, for the main service of a question. */
+/** Renders the variable for `--handover`: the line of the last output with which the other node continues the alarms. */
 export function renderHandover({ host, name }: ClusterService): string[] {
   return [
     'vars.lvs_cluster_handover = {{',

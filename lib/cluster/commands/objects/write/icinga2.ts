@@ -32,8 +32,8 @@ import { renderHandover, renderMemory } from './icinga2-zone.ts'
 import { chooseCalls } from './relay.ts'
 
 /**
- * Renders the objects of a cluster for Icinga 2.12 and later.
- * In older versions, a VIP would not notify if one director is down.
+ * Renders the objects of a cluster for Icinga 2.12 and later. In older versions, a VIP would not notify if one director is down.
+ * `site.icinga2` is set if satellites run the checks. Contacts and notifications then go into another file.
  */
 export function renderIcinga2(plan: ClusterPlan, site: Site, checks: Checks): string {
   const hosts = plan.hosts.filter(({ exists }) => !exists)
@@ -57,7 +57,11 @@ export function renderIcinga2(plan: ClusterPlan, site: Site, checks: Checks): st
   ].join('\n')
 }
 
-/** Renders the services for the whole cluster. Their host is always up, so nothing suppresses their alarms. */
+/**
+ * Renders the services for the whole cluster. Their host is always up, so nothing suppresses their alarms.
+ * `whole` only shows the state. The services in `plan.questions` notify: first Clients, then Redundancy.
+ * Each has a main service, and then numbered ones that notify about a new problem during its alarm.
+ */
 function renderClusterServices(
   whole: ClusterService,
   plan: ClusterPlan,
@@ -65,20 +69,20 @@ function renderClusterServices(
   checks: Checks,
 ): string[] {
   const { cluster } = site
-  const withoutRule = hasOwnNotifications(plan) ? ['vars.notification = null'] : []
+  const withoutNotificationRule = hasOwnNotifications(plan) ? ['vars.notification = null'] : []
   const host = object('Host', whole.host, [
     `import ${icingaString(`lvs-${cluster}-host`)}`,
     assign('display_name', `LVS ${cluster}`),
     assign('check_command', 'dummy'),
     assign('vars.dummy_text', `The service ${whole.name} shows the state of the cluster`),
-    ...withoutRule,
+    ...withoutNotificationRule,
   ])
   const downtimes = renderDowntimes(plan, 'lvs_cluster')
-  const context = plan.questions.flatMap(question =>
+  const notifyingServices = plan.questions.flatMap(question =>
     question.services.map((service, at) =>
       renderService(service, site, checks, [
         'enable_notifications = true',
-        ...withoutRule,
+        ...withoutNotificationRule,
         // On an overloaded host, each killed check would send a notification. Only the service Clients should report that.
         ...(service === plan.questions[0]?.services[0] ? [] : ['check_timeout = 10m']),
         ...renderPrevious(question),
@@ -95,8 +99,8 @@ function renderClusterServices(
     ...render(whole, ['enable_notifications = false', ...downtimes]),
     ...render(plan.configuration, []),
     ...render(plan.failover, renderDowntimes(plan, 'lvs_failover')),
-    ...context,
-    ...render(certificates, ['enable_notifications = true', ...withoutRule]),
+    ...notifyingServices,
+    ...render(certificates, ['enable_notifications = true', ...withoutNotificationRule]),
     ...(certificates === undefined || hasOwnNotifications(plan) ? [] : [renderRepeat(certificates, site)]),
   ]
 }

@@ -55,8 +55,10 @@ export function renderNagios(plan: ClusterPlan, site: Site, checks: Checks): str
 
 /**
  * Renders the services for the whole cluster. Their host is always up, so nothing suppresses their alarms.
- * Its check is the watchdog of the services that notify. It runs as often as the numbered services, if Nagios allows that.
- * That command is not in the shared file, because an older version may write that file for another cluster.
+ * `service` only shows the state. The services in `plan.questions` notify: first Clients, then Redundancy.
+ * Each has a main service, and then numbered ones that notify about a new problem during its alarm.
+ * The host check is their watchdog. It runs as often as the numbered services, if Nagios allows that.
+ * Its command is not in the shared file of commands, because an older version may write that file for another cluster.
  */
 function renderClusterServices(
   service: ClusterService,
@@ -85,7 +87,7 @@ function renderClusterServices(
     parents: 'null',
     notifications_enabled: 0,
   }
-  // A macro for one host does not work if its name contains a colon, as that of an IPv6 address does.
+  // --downtimes uses the macros of this group. A macro for one host fails if its name contains a colon, as an IPv6 address does.
   const group = {
     hostgroup_name: `lvs-${cluster}-servers`,
     alias: `LVS ${cluster}: directors and real servers`,
@@ -102,7 +104,7 @@ function renderClusterServices(
     define('host', host),
     define('hostgroup', group),
     ...render(service, { notifications_enabled: 0 }, [downtimes]),
-    // A director that does not respond has an alarm of its own.
+    // UNKNOWN sends no notification: a director that does not respond has an alarm of its own.
     ...render(plan.configuration, { notification_options: 'w,c,r' }, []),
     ...render(plan.failover, { notification_options: 'w,r' }, [downtimes]),
     ...plan.questions.flatMap(question => renderQuestion(question, downtimes, site, checks)),
@@ -122,7 +124,7 @@ const orphanSeconds: number = 900
  * Nagios loses a check if its worker is killed, and delays the next one if the clock is set back while it runs.
  * Its freshness checks miss both: they skip a service that seems to run, and a result from the future is fresh.
  * The command never blocks or fails, because its host must stay up: `1<>` opens the pipe even without a reader.
- * @param snapshotInterval that of the service Clients. Another service may run more often, but then waits for the same hosts
+ * @param snapshotInterval the interval of the service Clients. Another service may run more often, but waits for the same hosts
  */
 function renderWatchdog(
   { host, name, interval = 0, retry = 0 }: ClusterService,
@@ -174,6 +176,7 @@ function renderQuestion(
   ]
 }
 
+/** Returns the directives of a service that notifies. With `isAdded`, its contacts get notifications beside the usual ones. */
 function listNotifying(
   { contacts, period, isAdded }: Omit<PlanAlarmServices, 'services'>,
   site: Site,
@@ -246,6 +249,7 @@ function renderService(
   })
 }
 
+/** Makes the services that run on an agent (`command`) depend on the service that checks this agent, which has no `call`. */
 function renderDependencies({ services }: ClusterPlan): string[] {
   const byHost = Map.groupBy(services, ({ host }) => host)
   return services.flatMap(({ host, name, call }) => {

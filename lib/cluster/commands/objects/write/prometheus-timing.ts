@@ -19,7 +19,7 @@ export type Question = 'clients' | 'redundancy'
 const minStaleSeconds = 300
 
 /**
- * Derives the timing of the metrics from the site file.
+ * Derives the timing of the metrics from the `interval`, `retry` and `attempts` in the site file, which are meant as in Nagios.
  * @throws UserError
  */
 export function findMetricsTiming({ check, notify, options }: Site): MetricsTiming {

@@ -1,3 +1,7 @@
+/**
+ * Renders the files of `lvs-checks objects prometheus`: alert rules, and a systemd timer that writes the metrics.
+ */
+
 import { join, resolve } from 'node:path'
 import { type CheckCall, writeOptions } from '@lvs/objects/plan'
 import type { Site } from '@lvs/objects/site'
@@ -21,14 +25,14 @@ export function renderPrometheusFiles(
   directory = usualTextfileDirectory,
 ): GeneratedFile[] {
   const { cluster } = site
-  const [pace, unit] = [findMetricsTiming(site), nameUnit(cluster)]
+  const [timing, unit] = [findMetricsTiming(site), nameUnit(cluster)]
   const status = quoteWords(['lvs-checks', 'status', ...writeOptions(options, statusOptions)])
   // The metrics must keep their label if the site file becomes unreadable.
   const words = writeOptions({ ...options, cluster, certificates: 'ignore' }, statusOptions)
   return [
-    { path: nameRules(cluster), text: renderRules(cluster, status, unit, pace) },
-    { path: `${unit}.service`, text: renderService(cluster, words, directory, pace) },
-    { path: `${unit}.timer`, text: renderTimer(cluster, pace) },
+    { path: nameRules(cluster), text: renderRules(cluster, status, unit, timing) },
+    { path: `${unit}.service`, text: renderService(cluster, words, directory, timing) },
+    { path: `${unit}.timer`, text: renderTimer(cluster, timing) },
   ]
 }
 
@@ -69,16 +73,16 @@ const script = [
 /**
  * Renders the systemd service that writes the metrics.
  * @param words the options of `lvs-checks status` that name the cluster
- * @param folder the directory of the textfile collector
+ * @param directory the directory of the textfile collector
  */
 function renderService(
   cluster: string,
   words: readonly string[],
   directory: string,
-  pace: MetricsTiming,
+  timing: MetricsTiming,
 ): string {
   const unit = nameUnit(cluster)
-  const command = ['lvs-checks', 'status', ...words, '-t', `${pace.timeout}`, '--output', 'prometheus']
+  const command = ['lvs-checks', 'status', ...words, '-t', `${timing.timeout}`, '--output', 'prometheus']
   return `[Unit]
 Description=Metrics of the LVS cluster ${cluster}
 Documentation=man:lvs-checks(1)
@@ -92,7 +96,7 @@ EnvironmentFile=-${siteDirectory}/${cluster}.env
 # node_exporter ignores the new file until it has its final name.
 ExecStart=/bin/sh -c ${quoteForUnit(script)} \\
   ${[join(directory, `lvs-${cluster}.prom`), ...command].map(quoteForUnit).join(' ')} $OPTIONS
-TimeoutStartSec=${Math.ceil(pace.timeout) + 30}
+TimeoutStartSec=${Math.ceil(timing.timeout) + 30}
 UMask=0022
 # The journal only gets the runs that have failed.
 SyslogLevel=warning
@@ -156,14 +160,14 @@ const maxCauses = 5
  * Renders the alert rules.
  * @param status the call of `lvs-checks status` for this cluster
  */
-function renderRules(cluster: string, status: string, unit: string, pace: MetricsTiming): string {
-  const rules = listAlerts(cluster, status, unit, pace).map(
+function renderRules(cluster: string, status: string, unit: string, timing: MetricsTiming): string {
+  const rules = listAlerts(cluster, status, unit, timing).map(
     ({
       alert,
       question,
       severity = 'warning',
       expr,
-      wait = pace.patience[question],
+      wait = timing.patience[question],
       summary,
       description,
     }) => ({
@@ -178,7 +182,8 @@ function renderRules(cluster: string, status: string, unit: string, pace: Metric
 }
 
 /**
- * Returns the alerts of a cluster. Each alert of a question also covers the states of those before it, unless these fire.
+ * Returns the alerts of a cluster. The states are those of Nagios, from 0 (OK) to 3 (UNKNOWN).
+ * Each alert of a question (clients or redundancy) also covers the states of those before it, unless these fire.
  * Otherwise a state that keeps changing would never last long enough for any of them.
  */
 function listAlerts(cluster: string, status: string, unit: string, { oldest }: MetricsTiming): Alert[] {
@@ -215,9 +220,9 @@ function listAlerts(cluster: string, status: string, unit: string, { oldest }: M
     `max(${select(`lvs_cluster_${name}_state`)} ${states})`
   const lastRun = 'lvs_cluster_last_run_timestamp_seconds'
   // An outage hides a certificate, but must not end its alert.
-  const recall = (name: string): string =>
+  const lastKnown = (name: string): string =>
     select(`lvs_certificate_${name}`).replace(/\w+\{.*?\}/g, `last_over_time($&[${savedDays}d])`)
-  const expiring = `${recall('expiry_timestamp_seconds')}\nand ${recall('state')} > 0`
+  const expiring = `${lastKnown('expiry_timestamp_seconds')}\nand ${lastKnown('state')} > 0`
   return [
     {
       alert: 'LvsClientsNotServed',

@@ -4,7 +4,12 @@ import { findOwnPort, findSshPort, type Site } from '@lvs/objects/site'
 import { quoteWords } from '@lvs/plugin/text'
 import type { ClusterPlan, ClusterService } from '#load/plan/cluster-plan.ts'
 
-/** Returns a function that finds the call of a service on the monitoring host. It returns undefined if check_nrpe makes the call. */
+/**
+ * Returns a function that chooses what the monitoring host runs for a service:
+ * - the `call` of the service, if that needs no agent. One for an agent has a `command`, or no `call` if it tests the agent.
+ * - undefined, if plain check_nrpe asks the agent.
+ * - `check_lvs_cluster --relay`, if the agent is reached by ssh, or if the service uses the `shared` snapshot of its cluster.
+ */
 export function chooseCalls(
   plan: ClusterPlan,
   site: Site,
@@ -17,7 +22,7 @@ export function chooseCalls(
     'ssh-option': given = [],
     'check-nrpe': program,
   } = plan.whole?.call?.options ?? {}
-  // With `USER@HOST` on the command line, the site file does not name the user.
+  // `config` is set if the directors were named on the command line. The site file then lacks the user of `USER@HOST`.
   const user: string[] = config === undefined || site.ssh.user === undefined ? [] : [`User=${site.ssh.user}`]
   const settings: string[] = [given, user].flat().map(String)
   // The same applies to `HOST:PORT`.

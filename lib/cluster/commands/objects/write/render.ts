@@ -30,7 +30,7 @@ const remoteChecks = [
   'check_vip_service',
 ]
 
-/** All files of a format. */
+/** Renders all files of the cluster tool for one format. `site.icinga2` is set if satellites run the checks, in a zone. */
 export function renderFiles(
   format: Exclude<Format, MetricsFormat>,
   plan: ClusterPlan,
@@ -109,8 +109,9 @@ function runByAgents({ services }: ClusterPlan, checks: readonly Check[]): Check
 type CheckPace = Site['check']
 
 /**
- * Lets all services that would log in share one snapshot.
- * The service `Clients` always takes a new one, so nothing delays its alarms. `Cluster` does too if it runs more often.
+ * Lets all services that would query an agent share one snapshot, unless the site file turns `share` off.
+ * The service Clients always takes a new one, so nothing delays its alarms. Cluster (`whole`) does too if it runs more often.
+ * `questions` are Clients and Redundancy, each with its main service first.
  */
 export function shareSnapshot(plan: ClusterPlan, { check, share, transport }: Site): ClusterPlan {
   const { whole, questions, services, configuration, failover, certificates } = plan
@@ -122,30 +123,33 @@ export function shareSnapshot(plan: ClusterPlan, { check, share, transport }: Si
   const [clients] = questions[0]?.services ?? []
   if (!share || whole === undefined || clients === undefined) return plan
   const period: number = Math.min(paceOf(clients).interval, check.interval)
-  // The next snapshot may begin a little late, and takes some seconds.
+  // The maximum age is a sixth above the period, because the next snapshot may begin a little late, and takes some seconds.
   const seconds: number = Math.ceil((period * 7) / 6)
-  const follow = (service: ClusterService): ClusterService => ({
+  const reuseSnapshot = (service: ClusterService): ClusterService => ({
     ...service,
     shared: { seconds, isNew: false },
   })
-  const lead = (service: ClusterService): ClusterService => ({ ...service, shared: { seconds, isNew: true } })
-  const notify = (service: ClusterService): ClusterService => {
+  const takeNewSnapshot = (service: ClusterService): ClusterService => ({
+    ...service,
+    shared: { seconds, isNew: true },
+  })
+  const shareIfInTime = (service: ClusterService): ClusterService => {
     const pace = service === clients ? undefined : adjustIntervalsForSharing(paceOf(service), period)
-    return pace === undefined ? lead(service) : { ...follow(service), ...pace }
+    return pace === undefined ? takeNewSnapshot(service) : { ...reuseSnapshot(service), ...pace }
   }
-  // The query for the version of NRPE starts no agent.
+  // A service without a call tests the agent itself. With NRPE, it only asks for the version, and starts no check there.
   const asksAgent = ({ call, command }: ClusterService): boolean =>
     command !== undefined || (call === undefined && transport === 'ssh')
   return {
     ...plan,
-    whole: period < paceOf(clients).interval ? lead(whole) : follow(whole),
-    configuration: configuration && follow(configuration),
-    failover: failover && follow(failover),
-    certificates: certificates && { ...certificates, ...follow(certificates) },
-    services: services.map(service => (asksAgent(service) ? follow(service) : service)),
+    whole: period < paceOf(clients).interval ? takeNewSnapshot(whole) : reuseSnapshot(whole),
+    configuration: configuration && reuseSnapshot(configuration),
+    failover: failover && reuseSnapshot(failover),
+    certificates: certificates && { ...certificates, ...reuseSnapshot(certificates) },
+    services: services.map(service => (asksAgent(service) ? reuseSnapshot(service) : service)),
     questions: questions.map(question => ({
       ...question,
-      services: question.services.map((service, at) => (at === 0 ? notify(service) : service)),
+      services: question.services.map((service, at) => (at === 0 ? shareIfInTime(service) : service)),
     })),
   }
 }

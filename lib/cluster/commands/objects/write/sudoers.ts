@@ -1,3 +1,5 @@
+/** Renders sudoers rules for the commands with which the checks read facts as root. `factSources` lists these commands. */
+
 import { type Check, type FactSource, factSources, type SourceId } from '@lvs/checks/runtime'
 import {
   formatForDistribution,

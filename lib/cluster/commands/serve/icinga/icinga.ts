@@ -69,7 +69,7 @@ export function serveIcinga(options: ServeOptions, runner: Runner, log: Log): Ch
     } finally {
       withdrawOffer(offers)
       cancel()
-      // Some checks have just seen the offer.
+      // Keep listening for a moment: some checks have just read the offer, and are about to connect.
       await sleep(500)
       await Promise.race([once(server.close(), 'close'), sleep(shutdownGraceMs)])
     }

@@ -48,6 +48,7 @@ export function formatAnswer(
   stop: number,
 ): string {
   const { waitStatus, stdout, stderr = '' } = result
+  // 62 is ETIME, with which a worker reports a timeout.
   const end =
     waitStatus === undefined ? 'exited_ok=0\0error_code=62' : `exited_ok=1\0wait_status=${waitStatus}`
   const times = `start=${inSeconds(start)}\0stop=${inSeconds(stop)}\0runtime=${inSeconds(stop - start)}`

@@ -14,7 +14,7 @@ export function parseLoadControl(answer: string): LoadControl | undefined {
   )
   if ([max, min, limit, options].includes(undefined)) return undefined
   const enabled = Number(options) & 1
-  // The settings before that pause are unknown. By default, Nagios has no load control.
+  // Nagios is paused, and its earlier settings are unknown. So assume its default, which is no load control.
   if (enabled === 1 && limit === '0') return { isPaused: true, usual: `jobs_limit=${max};enabled=0` }
   return { isPaused: false, usual: `jobs_min=${min};jobs_limit=${limit};enabled=${enabled}` }
 }

@@ -48,7 +48,7 @@ const reasons: Readonly<Record<string, string>> = {
 /**
  * Starts the receiver for Nagios or Naemon, which connects whenever one of them runs.
  * `given` is the socket of the query handler; by default it is searched for.
- * The journals are created in the given directory.
+ * Each connection gets a journal of its open jobs in `directory`. If this process dies, `serve --heir` finishes them.
  */
 export function serveNagios(
   given: string | undefined,
@@ -171,7 +171,7 @@ export async function inheritJobs(
   const links = journals.map(
     journal => new WorkerConnection(new Socket({ fd: journal.descriptor - 1 }), journal, run),
   )
-  // Only the number of the next job shows whether the journal lacks one.
+  // Wait for new jobs: only a gap before the next id reveals a job that the dead process has read, but not put in its journal.
   await sleep(1_100)
   await disconnectFromNagios(links, path, log)
 }
@@ -182,6 +182,8 @@ const quickMs = 300
 /**
  * Closes the connections without losing a job.
  * Nagios would lose a job that it sends while a connection closes, so it is paused for a moment.
+ * The pause begins when no slow job runs, and is repeated if the jobs do not end quickly.
+ * After `shutdownGraceMs`, it begins anyway, and jobs that run longer than that are interrupted.
  * `path` is the socket of the query handler.
  */
 async function disconnectFromNagios(
@@ -197,17 +199,18 @@ async function disconnectFromNagios(
     return
   }
   const hasNoJobFor = (ms: number) => () => links.every(link => link.waitingMs <= ms)
-  const haveHadTime = (): boolean => !links.some(link => link.hasJobWithin(shutdownGraceMs))
+  const allHadGraceTime = (): boolean => !links.some(link => link.hasJobWithin(shutdownGraceMs))
   for (;;) {
-    const hasTime = await waitUntil(hasNoJobFor(quickMs), began + shutdownGraceMs)
+    const hasOnlyQuickJobs = await waitUntil(hasNoJobFor(quickMs), began + shutdownGraceMs)
     await using _ = await pauseNagios(path, began + confirmMs)
     // Slow checks may always overlap, as in an outage. To interrupt one during an alarm would send two notifications.
-    if (!hasTime) await waitUntil(haveHadTime, performance.now() + shutdownGraceMs)
+    if (!hasOnlyQuickJobs) await waitUntil(allHadGraceTime, performance.now() + shutdownGraceMs)
     else if (!(await waitUntil(hasNoJobFor(0), performance.now() + quickMs))) continue
     for (const link of links) link.interrupt()
     await close()
     break
   }
+  // `crossed` counts the jobs that have arrived after the close.
   const lost = sumBy(links, link => link.crossed)
   if (lost > 0)
     log.event(

@@ -58,7 +58,7 @@ export async function resumeNagios(
   return false
 }
 
-/** Ends a pause whose process was killed together with its guard. */
+/** Ends a pause whose process was killed together with the `serve --resume` that should have ended it. */
 export async function endForgottenPause(path: string, log: Log): Promise<void> {
   if (!(await queryLoadControl(path))?.isPaused) return
   await using _ = await takeLock(performance.now() + maxDisconnectMs)

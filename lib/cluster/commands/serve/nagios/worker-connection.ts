@@ -89,7 +89,7 @@ export class WorkerConnection {
         this.crossed++
         continue
       }
-      // A process that crashed has read these jobs, but has not written them to the journal.
+      // The ids are consecutive. A gap means jobs that a crashed process has read, but not written to the journal.
       for (let id = Math.max(this.#journal.nextId, job.id - 10_000); id < job.id; id++)
         this.#answer({ id, type: job.type }, interrupted, performance.now())
       this.#journal.add(job.id, message)

@@ -4,7 +4,6 @@
  * That would cost serve several times as much as a ping.
  */
 
-/** The functions that the launcher runs for its parent. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { type CommandOutcome, runChild } from '@lvs/host/probes'

@@ -47,11 +47,11 @@ class StallDetector {
       // No unref(): Node would wake the process for such a timer even after clearInterval().
       this.#timer = setInterval(() => this.#beat(), beatMs)
     }
-    // A standstill that has just ended does not count for work that begins now.
+    // A stall that has just ended does not count for work that begins after it.
     const began: number = this.#beat()
     try {
       const result: T = await work()
-      // After a standstill, the timers of the checks may fire before ours.
+      // Test for a stall again: after one, the timers of the checks may fire before the heartbeat.
       this.#beat()
       return [result, this.#lastEnd > began]
     } finally {
@@ -83,7 +83,10 @@ const threadStartMs = 30_000
  */
 const shareForThread = 2 / 3
 
-/** Runs the checks that `lvs-checks serve` receives. Light ones share the main thread, and each other one gets a thread. */
+/**
+ * Runs the checks that `lvs-checks serve` receives. Light ones, which mostly wait for the network, share the main thread and
+ * the slots of `turns`. Each other one gets a thread.
+ */
 export class Runner {
   readonly turns: Semaphore
   readonly threads: ThreadPool
@@ -112,14 +115,15 @@ export class Runner {
   }
 
   /** Returns what the executable would print. Never throws. */
-  async run(order: CheckRequest): Promise<Result> {
-    const key = `${order.name}\0${order.words.join('\0')}`
-    const call = this.#calls.get(key) ?? (await this.#read(order, key))
-    const result = 'exitCode' in call ? call : await this.#runFairly(call, order)
+  async run(request: CheckRequest): Promise<Result> {
+    const key = `${request.name}\0${request.words.join('\0')}`
+    const call = this.#calls.get(key) ?? (await this.#read(request, key))
+    const result = 'exitCode' in call ? call : await this.#runFairly(call, request)
     this.counts.done++
     return result
   }
 
+  /** Parses a request into a call, or returns the result that refuses it. */
   async #read({ name, words, variables }: CheckRequest, key: string): Promise<Call | Result> {
     const load = Object.hasOwn(this.#registry, name) ? this.#registry[name] : undefined
     if (load === undefined) return unknownCheck(name, this.names)
@@ -132,25 +136,26 @@ export class Runner {
    * Runs a check, and repeats it once if it has failed while this process stalled.
    * The check may have blamed the service for the lost time.
    */
-  async #runFairly(call: Call, order: CheckRequest): Promise<Result> {
-    const [result, hasStoodStill] = await this.#standstill.watch(() => this.#runInTurn(call, order))
-    if (result.exitCode === 0 || order.signal.aborted || !hasStoodStill) return result
+  async #runFairly(call: Call, request: CheckRequest): Promise<Result> {
+    const [result, hasStalled] = await this.#standstill.watch(() => this.#runInTurn(call, request))
+    if (result.exitCode === 0 || request.signal.aborted || !hasStalled) return result
     this.#log.seldom('this process has stood still for seconds: checks that failed meanwhile run again')
-    return this.#runInTurn(call, order)
+    return this.#runInTurn(call, request)
   }
 
   /**
-   * Waits for a free slot, then runs the check. The time in the queue counts for -t.
+   * Waits for a free slot, then runs the check. The time in the queue counts for -t, unless it is shorter than `graceMs`.
    * If the check runs out of time because of that, the service is not to blame: the result is UNKNOWN.
+   * Lost time is time in which this thread wanted to run, but could not. From `starvedMs` on, the host counts as overloaded.
    */
-  async #runInTurn(call: Call, order: CheckRequest): Promise<Result> {
+  async #runInTurn(call: Call, request: CheckRequest): Promise<Result> {
     const isLight = call.mode.isLight?.(call.values) === true
     const turns = isLight ? this.turns : this.threads.turns
     const option = isLight ? '--max-checks' : '--max-threads'
     const ms = call.values.timeout * 1000
     const start = (signal: Signal, left: number) =>
-      isLight ? this.#runHere(call, order, signal) : this.#runInThread(call, order, signal, left)
-    if (turns.take()) return start(order.signal, ms)
+      isLight ? this.#runHere(call, request, signal) : this.#runInThread(call, request, signal, left)
+    if (turns.take()) return start(request.signal, ms)
 
     const began = performance.now()
     const stopWatching: () => void = watchLostTime()
@@ -159,12 +164,12 @@ export class Runner {
     const isStarved: boolean = readLostTime() - lostBefore >= starvedMs
     stopWatching()
     const waited = performance.now() - began
-    if (hasTurn && waited < graceMs) return start(order.signal, ms)
+    if (hasTurn && waited < graceMs) return start(request.signal, ms)
     if (hasTurn) {
       const left = Math.max(0, Math.round(ms - waited))
-      const late = AbortableSignal.within(left, order.signal)
+      const late = AbortableSignal.within(left, request.signal)
       const result = await start(late, left)
-      if (!late.aborted || order.signal.aborted) return result
+      if (!late.aborted || request.signal.aborted) return result
     }
     this.counts.crowdedOut++
     const end: string = hasTurn ? `did not finish within ${call.values.timeout} s` : 'did not start'

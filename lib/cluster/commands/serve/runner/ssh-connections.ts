@@ -88,7 +88,10 @@ export class SshConnections {
     await Promise.all([...this.#kept.keys()].map(login => this.#end(login)))
   }
 
-  /** Runs ssh. Calls whose arguments differ only in the last one, the remote command, share a connection. */
+  /**
+   * Runs ssh. Calls whose arguments differ only in the last one, the remote command, share a connection.
+   * With `mayStay`, the remote command may keep running for the next call too.
+   */
   async run(argv: readonly string[], mayStay: boolean, deadline: Deadline): Promise<CommandOutcome> {
     const login: string = argv.slice(0, -1).join('\0')
     const connection: Connection | undefined = this.#kept.get(login) ?? this.#add(login)
@@ -96,7 +99,7 @@ export class SshConnections {
     connection.isBusy = true
     const isLogin: boolean = connection.mayKeep === undefined
     connection.mayKeep ??= await allowsPersistentConnection(argv, deadline)
-    // It stays busy until it expires.
+    // This connection stays marked as busy, so each call logs in by itself until it expires.
     if (!connection.mayKeep) return runCommand('ssh', argv, deadline)
     const options: string[] = settings.flatMap(setting => ['-o', setting])
     const words: string[] = [...this.#locate(connection.socket), ...options, ...argv]
@@ -107,7 +110,7 @@ export class SshConnections {
     const hasFailed: boolean = !run.ok || run.value.exitCode === 255
     // The connection may have expired during its login.
     if (this.#kept.get(login) !== connection) void this.#stopMaster(connection.socket)
-    // sshd may block a client for aborted logins. So until the connection expires, each call logs in without that limit.
+    // ServerAlive* has aborted a slow login, and sshd may block a client for that. So log in without them until the expiry.
     else if (hasFailed && isLogin && run.ok && loginTimeout.test(run.value.stderr)) connection.mayKeep = false
     // A connection may hang although its host responds.
     else if (hasFailed) void this.#end(login)
@@ -180,7 +183,8 @@ interface PendingSshCall {
 }
 
 /**
- * One ssh process whose remote command may keep running for further calls: see `stayWord`.
+ * One ssh process whose remote command may keep running for further calls, which `stayWord` requests.
+ * Such a command ends each output with a zero byte and its exit code, and reads the next call from stdin, up to a zero byte.
  * It ends with its input, and so with this process.
  */
 export class SshSession {

@@ -83,6 +83,7 @@ export class ThreadPool {
     return thread
   }
 
+  /** Makes a thread idle, and terminates it after `ms`. The last thread stays for `idleMs` more. */
   #rest(thread: Thread, ms = spareMs): void {
     this.#idle.add(thread)
     thread.idleTimer = setTimeout(() => {

@@ -14,6 +14,7 @@ export function cacheFiles(probes: Probes): Probes {
   return {
     ...probes,
     readFile: (path, limit, piece) => {
+      // Each check of a VIP reads these routing tables in /proc. Checks that start almost together share one read.
       if (sharedRoutes.files.includes(path)) {
         return files.recall(`${limit} ${path}`, async () => {
           const until = performance.now() + sharedRoutes.ms
@@ -31,6 +32,7 @@ export function cacheFiles(probes: Probes): Probes {
         const read = await probes.readFile(path, limit, piece)
         if (!read.ok) return read
         const bytes = read.value.length
+        // `areOld` is false if the file has only just changed, so that a further change might not show in its timestamps.
         const isOrdinary = !(about instanceof Error) && about.size === bytes && stamps.areOld
         return success({ value: read.value, bytes, isCurrent: () => isOrdinary && stamps.areUnchanged() })
       })
@@ -54,7 +56,7 @@ class FileCache<T> {
     if (!found.ok) return found
     let capacity = keptBytes - found.value.bytes
     for (const [older, { bytes }] of [...this.#kept].reverse()) {
-      // A short configuration may stand for a long one.
+      // Each entry counts with a minimum size, because a short configuration may expand to a long one.
       capacity -= Math.max(bytes, keptBytes / 32)
       if (capacity < 0) this.#kept.delete(older)
     }

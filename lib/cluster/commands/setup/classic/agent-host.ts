@@ -26,7 +26,7 @@ export interface NrpeHost {
   readonly lines: readonly NrpeLine[]
   /** The files that NRPE reads, and those in its usual directory, by path. */
   readonly files: ReadonlyMap<string, string>
-  /** The lines of the record. */
+  /** The lines of `recordFile`, which lists the changes of the setup for the undo. Each begins with its kind, such as `acl`. */
   readonly record: readonly string[]
 }
 
@@ -34,6 +34,7 @@ export const usualPort: number = 5666
 export const recordFile: string = `${classicRecord}/changes`
 export const restartMarker: string = `${classicRecord}/restart`
 
+/** Shell functions: `keep` appends a line to the record, and `list_ports` prints the listening TCP ports in hexadecimal. */
 const hostFunctions: string = String.raw`  keep() { printf '%s\n' "$*" >>${recordFile}; }
   # change TITLE COMMAND...: like run, for a command that is hard to read.
   change() { step=$1; shift; printf '+ %s\n' "$step" >&2; "$@" >&2; }

@@ -1,4 +1,8 @@
-/** Plans and renders the changes of the classic setup to NRPE: its package, our file, allowed_hosts and its unit. */
+/**
+ * Plans and renders the changes of the classic setup to NRPE: its package, our file, allowed_hosts and its unit.
+ * The scripts run as root on a director or real server. There, `keep` appends a line to the record for the undo, and
+ * `run` and `change` print a step and run it. "The site" is the administrator's own configuration.
+ */
 
 import { createHash } from 'node:crypto'
 import { dirname, join } from 'node:path'
@@ -35,6 +39,7 @@ export function listOurFiles({ files }: NrpeHost, cluster: string, others: reado
     .reverse()
 }
 
+/** Chooses the path of our file: the installed one if NRPE reads it, otherwise a free name in a directory that NRPE includes. */
 export function findPlace(host: NrpeHost, cluster: string, others: readonly string[]): NrpePlace {
   const old: string[] = listOurFiles(host, cluster, others)
   const isRead = (path: string): boolean => host.lines.some(line => line.path === path)
@@ -51,6 +56,7 @@ export function findPlace(host: NrpeHost, cluster: string, others: readonly stri
   return { old, path, needsInclude: included.length === 0 }
 }
 
+/** Renders the script that installs NRPE, and records the new packages. */
 export function renderInstallation(family: DistributionFamily): string {
   const { installer, file, nrpe } = systems[family]
   // The package of NRPE has the name of its unit. On Debian, it recommends all monitoring plugins.

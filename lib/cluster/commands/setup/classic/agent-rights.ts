@@ -1,4 +1,8 @@
-/** Applies and removes what `lvs-checks permissions --no-door` prints for the user of NRPE. */
+/**
+ * Applies and removes what `lvs-checks permissions --no-door` prints for the user of NRPE.
+ * For the undo, `keep` appends a line to the record on the host: `user NAME`, `capability PATH`, or `acl BITS PATH` with the
+ * earlier permissions of the group. `kept PATH` marks an ACL that the user had before the setup.
+ */
 
 import { listSystems, locateSudoRules, sudoRulesDirectory } from '@lvs/host/system'
 import { quoteWord, quoteWords, splitWords } from '@lvs/plugin/text'

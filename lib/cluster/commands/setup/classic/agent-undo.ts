@@ -10,8 +10,10 @@ import { hashSiteCommands, listReleases } from './agent-nrpe.ts'
 import { renderRevocation } from './agent-rights.ts'
 
 /**
+ * Renders the script. It stops NRPE only if the setup has installed or started it (`is_ours`).
+ * NRPE stays if another cluster has a file there, or if the administrator's commands have changed since (`is_adopted`).
  * @param files our files to remove
- * @param closed the result of `listClosed`
+ * @param closed the paths that the checks need and an ordinary user cannot read, which may have an ACL
  */
 export function renderUndo(host: NrpeHost, files: readonly string[], closed: readonly string[]): string {
   const { unit } = systems[host.family].nrpe
@@ -40,7 +42,10 @@ ${other === undefined ? renderRevocation(host, closed) : ''}
 ${other === undefined ? renderEnd(unit) : `echo ${quoteWord(`NRPE stays, because the cluster ${other} needs it.`)} >&2`}`
 }
 
-/** Renders the removal of the packages and the record. Only the ssh agent records other things than a user and packages. */
+/**
+ * Renders the removal of the packages and the record. If the ssh agent of the cluster tool is there too, the other packages stay.
+ * Its key shows that, or a line in the common record that is neither about a user nor a package.
+ */
 function renderEnd(unit: string): string {
   return `if is_adopted; then echo 'NRPE stays, because it has other commands by now.' >&2; else remove_packages ${unit}; fi
 sed -i '/^package ${unit}$/d' $record/changes

@@ -113,11 +113,12 @@ export async function setUpClassicAgent(
   const installed: string = host.files.get(place.old[0] ?? '') ?? ''
   const limits: NrpeLine[] = host.lines.filter(({ content }) => isAllowedHosts(content))
   const isOnlyLimit: boolean = limits.length > 0 && limits.every(({ isOurs }) => isOurs)
-  // Otherwise the line must not be active for a moment: NRPE might restart.
+  // Our allowed_hosts is only active if the installed ones are all ours. Beside a line of the administrator, it could lock out
+  // other monitoring hosts if NRPE restarts, so it is written as a comment.
   const content: string = (isOnlyLimit ? text : text?.replace(/^allowed_hosts=/gm, '#$&')) ?? installed
-  const releases: string[] = listReleases(host, replaceFile(machine.name, host, place, content))
-  if (releases.length > 0) {
-    await runOnHost(session, machine, releases.join('\n'))
+  const addressRemovals: string[] = listReleases(host, replaceFile(machine.name, host, place, content))
+  if (addressRemovals.length > 0) {
+    await runOnHost(session, machine, addressRemovals.join('\n'))
     host = await readNrpeHost(session, machine)
   }
   const lines: NrpeLine[] = replaceFile(machine.name, host, place, content)

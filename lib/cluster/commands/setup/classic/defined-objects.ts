@@ -57,8 +57,9 @@ export async function readDefinedObjects(
 type FileTest = (text: string) => boolean
 
 /**
- * The hosts come from the files, so they count even if the configuration is invalid or not yet loaded.
+ * Reads the objects of Nagios. The hosts come from the files, so they count even if these are invalid or not yet loaded.
  * The services come from the cache of Nagios, in which templates and host groups are resolved.
+ * A service counts as ours unless a file of the user defines its command.
  */
 function readNagios(
   { main, sources: [cache = ''] }: MonitoringInstallation,

@@ -56,7 +56,11 @@ export function findRecorded<Host extends Pick<RecordedAgent, 'addresses'>>(
   return hosts.find(host => host.addresses.some(address => addresses.includes(address)))
 }
 
-/** Asks the directors for their configuration. Throws `UserError` if none of them sends it. */
+/**
+ * Asks the directors for their configuration, and completes the site with the hosts that it shows.
+ * In `defined` are the objects of the monitoring system, where `isOurs` marks the generated ones of this cluster.
+ * In `recorded` are the hosts of earlier runs. Throws `UserError` if no director sends its configuration.
+ */
 export function discoverCluster(session: SetupSession, input: DiscoveryInput): Promise<Discovery> {
   const { file, directors, refused, defined, recorded } = input
   const written: Site = file.site ?? { ...emptySite, cluster: file.cluster }
@@ -79,8 +83,8 @@ export function discoverCluster(session: SetupSession, input: DiscoveryInput): P
       const problem = `${director.machine.name} does not report its configuration: ${silence?.text}`
       return refused.get(director) ?? (silence && new UserError(problem, silence.hint))
     })
-    const model: DirectorSource | undefined = found.sources.find(({ description }) => description)
-    if (model?.description === undefined) throw errors[0]
+    const answering: DirectorSource | undefined = found.sources.find(({ description }) => description)
+    if (answering?.description === undefined) throw errors[0]
     const known: DefinedHost[] = sortByUse(defined)
     const identified = await identifyDirectors(found, context)
     const sources = await Promise.all(
@@ -94,7 +98,7 @@ export function discoverCluster(session: SetupSession, input: DiscoveryInput): P
         }
         const own = { ...source, given: written.directors === undefined ? first : source.given }
         if (source.description !== undefined) return own
-        return borrowModel(own, model, findRecorded(recorded, aliases))
+        return borrowModel(own, answering, findRecorded(recorded, aliases))
       }),
     )
     const named = nameDirectors(sources)

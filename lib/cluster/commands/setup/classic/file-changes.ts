@@ -9,6 +9,7 @@ import type { SetupSession } from '../session.ts'
 
 const maxLines: number = 12
 
+/** True if an installed file lacks our header, or does not fit the checksum in it. */
 export function isEdited(installed: string | undefined): installed is string {
   return installed !== undefined && readHeader(installed)?.isIntact !== true
 }

@@ -36,6 +36,7 @@ export const newHostChanges: readonly string[] = [
   ...agentChanges,
 ].map(line => `- ${line}`)
 
+/** Plans the step for each host. In the record of the setup, `isReady` marks a host on which a run has finished its work. */
 export class HostPlanner {
   readonly #session: SetupSession
   readonly #cluster: ClassicCluster
@@ -132,12 +133,14 @@ export class HostPlanner {
     return { state, packageFile, text: undefined }
   }
 
-  /** One machine may be two hosts, each with a file of its own. */
+  /** Lists the generated files of all other hosts, which must stay: one machine may be two hosts, each with a file of its own. */
   #listOthers(own: string): string[] {
     return this.#cluster.discovery.hosts.flatMap(({ name }) => (name === own ? [] : locateAgentFile(name)))
   }
 
-  /** A host that has worked before keeps its services, because they report why it does not answer. */
+  /**
+   * Leaves a failed host out of the objects. One that has worked before keeps its services, which report why it does not answer.
+   */
   #giveUp({ name, title, addresses, isDirector }: ClassicHost): void {
     if (findRecorded(this.#settings.record.agents, addresses)?.isReady) return
     this.#cluster.withoutAgent.add(name)

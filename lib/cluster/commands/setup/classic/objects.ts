@@ -138,7 +138,7 @@ export class ObjectsPlanner {
     session.report(
       ...written.map(path => `+ write ${locate(path)}`),
       ...removed.map(path => `+ rm ${locate(path)}`),
-      // The advice for Nagios would otherwise return with each change. Icinga 2 only remarks on objects that it does not need.
+      // Only the first run shows the advice for Nagios. That for Icinga 2 is only about objects that it does not need.
       ...(monitoring.format === 'nagios' && cluster.defined.files.length === 0 ? remarks : []),
     )
     for (const file of publication.files.filter(({ path }) => kept.includes(path)))
@@ -156,7 +156,9 @@ export class ObjectsPlanner {
     await reloadIfChanged(session, monitoring, site.cluster, paths)
   }
 
-  /** `icinga2 node wizard` turns conf.d off, and Icinga 2 accepts files that it does not read. */
+  /**
+   * Throws if Icinga 2 does not read our files. `icinga2 node wizard` turns conf.d off, and the verification then still passes.
+   */
   async #refuseUnread(cluster: string): Promise<void> {
     const { monitoring, defined } = this.#cluster
     const { main, folder } = monitoring

@@ -60,7 +60,11 @@ interface ClassicRun {
   begin(): Promise<void>
 }
 
-/** It logs in to the directors and to the known real servers, but changes nothing. Throws `UserError` if the setup is impossible. */
+/**
+ * Builds the plan. It logs in to the directors and to the known real servers, but changes nothing.
+ * If a director lacks the package, the plan only installs that, and its `planRest` plans the checks afterwards.
+ * Throws `UserError` if the setup is impossible.
+ */
 export async function planClassicSetup(
   session: SetupSession,
   options: SetupOptions,
@@ -71,7 +75,7 @@ export async function planClassicSetup(
   const earlier: SetupRecord | undefined = readSetupRecord(given.cluster)
   const files = options.package.length > 0 ? options.package.map(readPackage) : loadPackages(earlier)
   const monitoring: MonitoringInstallation = await chooseMonitoring(options, given, earlier)
-  // That fails if the directory of the objects is missing.
+  // The result is not needed: the call throws if the directory of the objects is missing.
   await hasObjects(session, monitoring, given.cluster)
   const record = new AgentRecord(session, given.cluster)
   const hasSshAgents: boolean = (await readHostList(given.path, session.program.probes)) !== undefined
@@ -93,12 +97,16 @@ export async function planClassicSetup(
     ...{ session, options, file: given, directors, monitoring, files, record, begin },
     refused: new Map(),
   }
+  // The ssh agents of the cluster tool are removed, unless they were made by hand before the first setup (`hadAgents`).
   const leavesSsh: boolean = hasSshAgents && earlier?.hadAgents === false
   const planRest = (): Promise<SetupPlan> => planChecks(run, leavesSsh)
   return (await planPackages(run, planRest)) ?? planRest()
 }
 
-/** Plans the installation of the package on the directors. Without it, they cannot report their configuration. */
+/**
+ * Plans the installation of the package on the directors, without which they cannot report their configuration.
+ * Returns undefined if no director needs it.
+ */
 async function planPackages(
   run: ClassicRun,
   planRest: () => Promise<SetupPlan>,
@@ -155,7 +163,10 @@ function describeGoal({ file, monitoring }: ClassicRun): string {
   return `set up the six checks for ${file.cluster} in ${monitoring.title}`
 }
 
-/** @param leavesSsh true if an earlier setup has installed the agents of the cluster tool */
+/**
+ * Plans the rest: the site file, NRPE on each host, the objects, serve, the removal from former hosts, and a final test.
+ * @param leavesSsh true if an earlier setup has installed the agents of the cluster tool, which this one removes
+ */
 async function planChecks(run: ClassicRun, leavesSsh: boolean): Promise<SetupPlan> {
   const { session, options, directors, monitoring, files, record, refused } = run
   const { file, steps: modeChange } = await planModeChange(session, run.file, 'classic')

@@ -10,6 +10,7 @@ export class AgentRecord {
   readonly #session: SetupSession
 
   constructor(session: SetupSession, cluster: string) {
+    // A line `classic ADDRESS` in this file marks a host whose checks need no removal, for example because it is gone.
     const gone: string[] = readText(locateRecords(cluster).undone).split('\n')
     const all: RecordedAgent[] = readSetupRecord(cluster)?.classicAgents ?? []
     this.agents = all.filter(({ addresses: [address = ''] }) => !gone.includes(`classic ${address}`))

@@ -16,7 +16,11 @@ import type { ServiceToVerify, VerificationRequest, VerificationResult } from '.
 const socket: string = '/run/icinga2/cmd/livestatus'
 const maxListed: number = 20
 
-/** @param subject what the title calls each of these services */
+/**
+ * Plans the step that forces a check of each service, and fails without a result.
+ * If Icinga 2 cannot reach `lvs-checks serve` (`unserved`), the step gives up serve, and tries again.
+ * @param subject what the title calls each of these services. With `service`, each result that is not OK becomes a warning
+ */
 export function planVerification(
   session: SetupSession,
   monitoring: MonitoringInstallation,
@@ -27,14 +31,14 @@ export function planVerification(
   const { format, title, unit, main } = monitoring
   const hint: Hint = [adviseLog(unit)]
   const ask = async (): Promise<VerificationResult> => {
-    const order: VerificationRequest = {
+    const request: VerificationRequest = {
       format,
       source: format === 'nagios' ? main : socket,
       site: path,
       services: listServices(),
       interval: (site ?? emptySite).check.interval,
     }
-    return readAnswer(await session.runHere(renderProof(monitoring, order), hint))
+    return readAnswer(await session.runHere(renderProof(monitoring, request), hint))
   }
   const aboutIcinga: string[] = [
     `Unless Livestatus is on, ${icingaListener} switches it on for this step.`,
@@ -67,13 +71,14 @@ export function planVerification(
   }
 }
 
-function renderProof(monitoring: MonitoringInstallation, order: VerificationRequest): string {
+/** Returns the script that runs the verification as the user of the monitoring system, and prints its result as JSON. */
+function renderProof(monitoring: MonitoringInstallation, request: VerificationRequest): string {
   const { format, title, unit, user } = monitoring
   return `step='make sure that ${title} runs'; systemctl is-active ${unit} >&2
 ${format === 'icinga2' ? renderListener(monitoring) : ''}
 ${renderServeWait(user)} >&2
 step='read the results of ${title}'
-printf %s ${quoteWord(JSON.stringify({ name: 'prove', request: order }))} | ${renderCallAs(user, 'setup', internalFlag)}`
+printf %s ${quoteWord(JSON.stringify({ name: 'prove', request }))} | ${renderCallAs(user, 'setup', internalFlag)}`
 }
 
 /**

@@ -50,7 +50,7 @@ export async function verifyServices(
   probes: Probes,
   signal: AbortSignal,
 ): Promise<VerificationResult> {
-  // Otherwise a service would repeat the result of an earlier snapshot.
+  // Remove the shared outputs of each agent. Otherwise its service would repeat the result of an earlier snapshot.
   for (const { host, address } of services) {
     if (address === undefined) continue
     const file = openStored(

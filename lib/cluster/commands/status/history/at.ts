@@ -23,7 +23,9 @@ import {
   writeCommandAt,
 } from './find.ts'
 
-/** A period of a history, with its neighbours. */
+/**
+ * A period with its neighbours. A period is a series of snapshots with the same `verdict`. Only its first and last one are kept.
+ */
 interface PeriodWithNeighbours {
   readonly history: SnapshotHistory
   readonly period: HistoryPeriod
@@ -51,7 +53,7 @@ export async function loadSnapshotsAt(
     throw new UserError(`--at: ${formatSpan(span)} is in the future, this host has ${formatTime(now)}`)
   const { clusters, remarks } = await findRecorded(options, context)
   const found = clusters.map(cluster => ({ cluster, chosen: choosePeriod(cluster, span) }))
-  // A site file that has moved has a new history.
+  // A site file that has moved has a new history. The old one is not reported if the new one covers this time.
   const covered = new Set(found.flatMap(({ cluster, chosen }) => (chosen ? cluster.name : [])))
   const isRetired = ({ name, histories }: RecordedCluster) =>
     covered.has(name) ||
@@ -65,7 +67,7 @@ export async function loadSnapshotsAt(
   return { snapshot, others: undefinedIfEmpty(others), remarks }
 }
 
-function listPlaced({ histories }: RecordedCluster): PeriodWithNeighbours[] {
+function listPeriods({ histories }: RecordedCluster): PeriodWithNeighbours[] {
   return histories.flatMap(history =>
     history.periods.map((period, at, all) => ({ history, period, before: all[at - 1], after: all[at + 1] })),
   )
@@ -76,8 +78,8 @@ function choosePeriod(
   cluster: RecordedCluster,
   { from, to }: TypedTimeSpan,
 ): PeriodWithNeighbours | undefined {
-  const all = listPlaced(cluster)
-  // --history names the exact second of a snapshot.
+  const all = listPeriods(cluster)
+  // A time with seconds, as --history prints it, selects the snapshot of exactly that second.
   const exact = all.filter(
     ({ period }) => to - from <= 1000 && period.snapshots.some(({ time }) => time >= from && time < to),
   )
@@ -99,6 +101,7 @@ function measureDistance({ start, end }: HistoryPeriod, time: number): number {
   return Math.max(0, start - time, time - end)
 }
 
+/** Loads the snapshot of a period, and adds notes: when it was taken, and which other fault was near that time. */
 async function explainSnapshot(
   cluster: RecordedCluster,
   { history, period }: PeriodWithNeighbours,
@@ -113,14 +116,14 @@ async function explainSnapshot(
       `the snapshot of ${formatTime(period.start)} is damaged: ${snapshot}`,
       [],
     )
-  const reach = hasFault(period) ? span.to - span.from : nearby
-  const [incident] = listPlaced(cluster)
+  const searchMs = hasFault(period) ? span.to - span.from : nearby
+  const [incident] = listPeriods(cluster)
     .map(each => each.period)
     .filter(
       historyPeriod =>
         hasFault(historyPeriod) &&
         historyPeriod.verdict !== period.verdict &&
-        measureDistance(historyPeriod, span.from) < reach,
+        measureDistance(historyPeriod, span.from) < searchMs,
     )
     .sort(orderBy(period => measureDistance(period, span.from)))
   const isRepeated = history.periods.some(
@@ -146,8 +149,9 @@ function isSetBack({ periods }: SnapshotHistory, at: number): boolean {
   return before !== undefined && period !== undefined && findGap(before, period) === 'clock'
 }
 
+/** Returns a failed snapshot that says why no period covers this time. Periods are numbered from 1, so a gap shows a removal. */
 function describeUncovered(cluster: RecordedCluster, span: TypedTimeSpan): Snapshot {
-  const all = listPlaced(cluster)
+  const all = listPeriods(cluster)
   const [before] = all.filter(each => each.period.end < span.from).sort(orderBy(each => -each.period.end))
   const [after] = all.filter(each => each.period.start >= span.to).sort(orderBy(each => each.period.start))
   const gap = before?.after && findGap(before.period, before.after)

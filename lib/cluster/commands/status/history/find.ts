@@ -79,17 +79,18 @@ export async function findRecorded(
       getHistory,
     ])
   const all: { key: string; name: string; histories: SnapshotHistory[] }[] = []
-  const own = namesCluster(options) ? nameHistory(options) : undefined
+  // Each history has a key, `NAME-HASH`, that follows from its site file or its directors. --cluster selects by name instead.
+  const namedKey = namesCluster(options) ? nameHistory(options) : undefined
   for (const [key, histories] of byKey)
-    if (own === undefined || key === own || !byKey.has(own))
+    if (namedKey === undefined || key === namedKey || !byKey.has(namedKey))
       all.push({ key, histories, name: (await readName(histories)) ?? nameAfterKey(key) })
   const names = uniq(namesOf(all)).sort()
-  if (own !== undefined && !byKey.has(own))
+  if (namedKey !== undefined && !byKey.has(namedKey))
     throw new UserError(
       `no history was found for ${quote(options.site ?? options.config.join(' '), 300)}, only for ${joinWords(names)}`,
       [fix('Use --cluster NAME instead'), getHistory],
     )
-  const cluster = own === undefined ? options.cluster : undefined
+  const cluster = namedKey === undefined ? options.cluster : undefined
   const chosen = [
     all.filter(({ name }) => name === (cluster ?? name)),
     all.filter(({ key }) => nameAfterKey(key) === cluster),
@@ -100,7 +101,7 @@ export async function findRecorded(
     )
 
   const files =
-    own === undefined && cluster === undefined ? await listSiteFiles(siteDirectory, probes) : undefined
+    namedKey === undefined && cluster === undefined ? await listSiteFiles(siteDirectory, probes) : undefined
   const unrecorded = (files?.ok ? files.value : []).filter(
     site => !byKey.has(nameHistory({ ...options, site })) && !names.includes(nameAfterFile(site)),
   )
@@ -110,7 +111,7 @@ export async function findRecorded(
       .map(({ name, histories }) => ({
         name,
         histories,
-        naming: own !== undefined ? given : names.length > 1 ? ['--cluster', name] : [],
+        naming: namedKey !== undefined ? given : names.length > 1 ? ['--cluster', name] : [],
       }))
       .sort((one, other) => one.name.localeCompare(other.name, 'en')),
     remarks: unrecorded.map(site => `no history was found for ${site}`),
@@ -120,7 +121,7 @@ export async function findRecorded(
 async function listHistories(store: StateDirectory): Promise<SnapshotHistory[]> {
   const all: HistoryPeriod[] = listPeriods(await listKeys(clusterFiles.history, '', { store }))
   return groupAlike(all, period => `${period.key} ${period.recorder}`).map(periods => {
-    // Two runs at once may exceed the limits for a moment.
+    // Keep only the newest periods. The limit is doubled, because two runs at once may exceed it for a moment.
     let bytes = 0
     const beyond = periods.findLastIndex(({ snapshots }) => {
       bytes += sumBy(snapshots, each => Math.min(each.bytes, historyLimits.bytesOfOne))
@@ -159,7 +160,7 @@ export async function readSnapshot(
 ): Promise<Snapshot | string> {
   const problems: string[] = []
   const nearest = snapshots.toSorted(orderBy(each => Math.abs(each.time - time)))
-  for (const { name, time: own } of nearest.slice(0, 2)) {
+  for (const { name, time: recordedTime } of nearest.slice(0, 2)) {
     const text = await openStored(clusterFiles.history, name, { store }).load()
     const read =
       text !== undefined
@@ -168,7 +169,7 @@ export async function readSnapshot(
             ok: false as const,
             text: `it is empty, unreadable, or longer than the limit of ${formatSize(historyLimits.bytesOfOne)}`,
           }
-    if (read.ok && Math.floor(read.value.snapshot.ended) === own) return read.value.snapshot
+    if (read.ok && Math.floor(read.value.snapshot.ended) === recordedTime) return read.value.snapshot
     problems.push(read.ok ? 'it contains the snapshot of another time' : read.text)
   }
   return problems[0] ?? ''

@@ -248,6 +248,7 @@ async function listEvents(history: SnapshotHistory, now: number): Promise<(Incid
       const mayBeOlder = before === undefined || gap !== undefined
       const { at = events.length, incident: earlier = { ...own, start: period.start, mayBeOlder } } =
         known.get(occurrence.key) ?? {}
+      // severity() is lower for a worse state.
       const isWorse = severity(own.state) < severity(earlier.state)
       const incident: Incident = { ...earlier, ...(isWorse && own), lastSeen: period.end, outcome: 'unknown' }
       events[at] = incident
@@ -288,6 +289,7 @@ async function listOccurrences(history: SnapshotHistory, period: HistoryPeriod):
   ]
 }
 
+/** Converts a fault. Its key consists of the rule and the hosts, servers and trackers, so that later snapshots have the same. */
 function toOccurrence(fault: Fault, sentence: string): Occurrence {
   const { cause, state, isPlanned } = fault
   // The servers that real clients show to fail may vary during one outage, so its impact identifies it.
@@ -301,7 +303,7 @@ function toOccurrence(fault: Fault, sentence: string): Occurrence {
   const subjects = [hostsOf(alike), about.realServers ?? about.backEnds ?? [], about.trackers ?? []].map(
     each => each.toSorted(),
   )
-  // The steps of a shutdown and a start are one incident.
+  // The rules that report an absent host share one key, so that the steps of a shutdown and a start are one incident.
   const kind: string = hasTrait(rule, 'absence') ? 'absence' : rule
   return { key: JSON.stringify([kind, isPlanned, subjects]), state, isPlanned, rule: cause.rule, sentence }
 }

@@ -31,6 +31,7 @@ export interface TextStyle {
   readonly isVerbose: boolean
 }
 
+/** Without -v: the maximum number of faults, of effects of one fault, and of events in the timeline. */
 const max = { causes: 3, follows: 2, moments: 30 }
 /** The maximum number of lines above the diagram. With the empty line that follows them, that makes eight. */
 const maxTopLines: number = 7
@@ -108,20 +109,20 @@ function renderFurther(status: Status, style: TextStyle): string[][] {
 }
 
 /**
- * True for a fault that affects no client, while clients fail for another reason. Its fix, such as a reload, would only add a
- * risk. But a real server, or a director that is out of service, may be needed for the repair.
+ * True for a fault that affects no client, while clients fail (`hurtsUsers`) for another reason. Its fix, such as a reload, would
+ * only add a risk. But a real server, or a director that is out of service, may be needed for the repair.
  */
 function canWait(fault: Fault, { causes, explain }: Status): boolean {
   const { hurtsUsers, state, cause } = fault
-  // A new mistake in a virtual server may be the unknown cause of the outage.
-  const isNew: boolean =
+  // A mistake in a virtual server may be the unknown cause of the outage, if its rule blames a changed or differing setting.
+  const mayBeCause: boolean =
     isMistakeInFile(cause.check, cause.rule) &&
     cause.services !== undefined &&
     Boolean(explain(fault).details.inquiry?.blamed.length) &&
     causes.some(other => other.hurtsUsers && isUnexplained(other.cause))
   const isMinor: boolean = !hurtsUsers && (state === 'WARNING' || isMistakeInFile(cause.check, cause.rule))
   const isOfServer: boolean = cause.place === 'real server' || cause.shows === 'member'
-  return isMinor && !isOfServer && !isNew && causes.some(other => other.hurtsUsers)
+  return isMinor && !isOfServer && !mayBeCause && causes.some(other => other.hurtsUsers)
 }
 
 /** Renders at most `maxLines` lines. If some are left out, the last one says so. */
@@ -140,7 +141,7 @@ function renderAll(status: Status, style: TextStyle): string[][] {
   const { cluster, causes, notes } = status
   const renderFault = (fault: Fault | undefined): string[] => {
     const manual: string | undefined = findExplainCommand(fault, status)
-    // A host does not see that a change has cut it off, even if it has another fault.
+    // One host alone shows its recent changes even beside a fault: it does not see that one of them has cut it off.
     const showsRecent: boolean = fault === undefined || (cluster.isOneHost && fault === causes[0])
     const details: string[] = [
       ...(showsRecent ? describeRecent(cluster).map(indent) : []),
@@ -182,7 +183,9 @@ function listLines(fault: Fault | undefined, status: Status, isVerbose = false):
   ]
 }
 
-/** Returns the command that explains a fault. There is none if its finding is not the cause, because its remedy would mislead. */
+/**
+ * Returns the command that explains a fault. There is none if its finding may not be the cause, because its remedy would mislead.
+ */
 function findExplainCommand(fault: Fault | undefined, { explain }: Status): string | undefined {
   if (fault === undefined || explain(fault).details.inquiry?.doubt) return undefined
   return clean(`lvs-checks explain ${fault.cause.rule}`)

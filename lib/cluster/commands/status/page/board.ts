@@ -44,6 +44,10 @@ const cardLimits = {
   allWebsites: 18,
 }
 
+/**
+ * @param since the length of the timeline, in seconds
+ * @param isDetailed true for --html-details. Otherwise the texts are safe for a public page
+ */
 export function makeClusterDashboard(
   status: Status,
   since: number = pageHistory,
@@ -51,6 +55,7 @@ export function makeClusterDashboard(
 ): ClusterDashboard {
   const { cluster, picture } = status
   const tables: ServiceTable[] = listTables(cluster)
+  // `isLate`: the run has left no time for predictions.
   const forecasts = hasConfiguration(cluster) && !cluster.isLate ? listForecasts(cluster) : []
   const times = cluster.services.flatMap(({ responseSeconds }) => responseSeconds ?? [])
   const counts = [
@@ -78,8 +83,8 @@ export function findService(key: string, { cluster }: Status): Service | undefin
 }
 
 /**
- * Chooses the services that get a card. If all fit, and each has one pool, each keeps its place.
- * Otherwise the broken ones come first.
+ * Chooses the services that get a card. If all fit, and none has lines for websites, each keeps its place.
+ * Otherwise the broken (`troubled`) ones come first.
  */
 function chooseServices(picture: Picture): FoldedService[] {
   const servers = Math.max(cardLimits.servers, Math.floor(cardLimits.allServers / picture.services.length))
@@ -110,6 +115,7 @@ function chooseServices(picture: Picture): FoldedService[] {
 export interface ChartSample extends Pick<ClusterDashboard, 'seconds' | 'connections' | 'requests'> {
   readonly time: number
   readonly clients: Omit<Verdict, 'text'>
+  /** The verdict on redundancy. */
   readonly reserve: Omit<Verdict, 'text'>
   /** The response time of each service on the page, by its key. */
   readonly services: ReadonlyMap<string, number | undefined>

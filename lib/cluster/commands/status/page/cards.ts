@@ -41,6 +41,7 @@ function renderRates(rates: Rates | undefined): Markup | false {
   return text !== undefined && html`<small class="rates">${text}</small>`
 }
 
+/** Renders one card. `more…` are sentences about omitted rows. `test` is `asked` if a test request went through the VIP. */
 export function renderService(
   service: FoldedService,
   board: ClusterDashboard,
@@ -60,7 +61,7 @@ export function renderService(
     local.length > 0 && settings === '' ? 'runs on the directors' : settings,
     expiry && `certificate: ${expiry.left}${expiry.place === name ? '' : ` (${expiry.place})`}`,
   ].filter(Boolean)
-  // Shares can only be compared in cells of the same width.
+  // All tiles get the same width, so that their share bars can be compared: the longest name, plus characters for the value.
   const cell = measureNames(servers) + (local.length > 0 ? 14 : hasLargeCards(board) ? 3.5 : 5)
   const table = board.tables.find(table => table.service === key)
   const busy = new Set(table?.servers.flatMap(server => (server.entries ? server.name : [])))
@@ -127,7 +128,10 @@ function renderServer(server: ServerRow, hasConnections: boolean, board: Cluster
   return html`<li class="${className}" style="--share:${share ?? 0}%" title="${title.join(', ')}"><b>${tone && drawIcon(tone)}${name}</b> <span>${value}</span>${hasRoom && renderRates(traffic)}</li>`
 }
 
-/** Renders a tile for each director that runs the service itself, with the result of its test requests. */
+/**
+ * Renders a tile for each director that runs the service itself, with the result of its test requests.
+ * A service with a `scheduler` is a virtual server of IPVS, and gets none.
+ */
 function listLocalHosts(service: Service | undefined, { status: { cluster } }: ClusterDashboard): Markup[] {
   if (service === undefined || service.scheduler !== undefined) return []
   const problems = cluster.problems.filter(({ services }) => services?.has(service))

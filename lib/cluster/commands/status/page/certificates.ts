@@ -24,13 +24,13 @@ export function findFirstExpiry(
     const seen = (byService.get(service.key) ?? []).flatMap(({ chain, host, website = name }) =>
       chain === undefined ? [] : { end: chain.end, host, name: website },
     )
-    // A request without thresholds only reports the end.
+    // A service without expiry thresholds has no entry in `certificates`, only its `certificateEnd`.
     const end: number | undefined = service.certificateEnd
     return end === undefined || seen.some(each => each.end === end)
       ? seen
       : [...seen, { end, host: undefined, name }]
   })
-  // The host only matters if the VIP has another certificate.
+  // Of two certificates with the same end, prefer that at the VIP: a host is only named if it has another one.
   const [first] = all.sort(
     orderBy(
       ({ end }) => end,

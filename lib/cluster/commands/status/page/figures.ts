@@ -53,6 +53,10 @@ function renderLoad({ requests, connections }: ClusterDashboard, runs: readonly 
   return renderFigure('Requests', rate, notes.filter(Boolean).join(', '), chart)
 }
 
+/**
+ * Renders the last failover. Without one, it shows how the MASTER got its role: at its `start`, later but without a predecessor
+ * (`return`), or before its log begins.
+ */
 function renderFailover(cluster: Cluster): Markup {
   const takeovers = listTakeovers(cluster)
   const title = 'Last failover'

@@ -98,7 +98,9 @@ ${picture && html`<div class="main">${renderTraffic(board, picture, runs)}<aside
 ${renderDetails(board)}</article>`
 }
 
-/** Renders what would happen at each single failure, the worst first. */
+/**
+ * Renders what would happen at each single failure, the worst first. Those that only keep the present fault (`isAsNow`) are last.
+ */
 function renderForecasts({
   status: { cluster },
   forecasts,

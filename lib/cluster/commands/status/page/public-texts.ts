@@ -79,7 +79,10 @@ export function makePublicTexts(status: Status, since: number): PageTexts {
   }
 }
 
-/** A concern does not say which check has its rule. Of a rule that only a later agent knows, this returns the id. */
+/**
+ * Returns the fixed description of a rule. It searches all checks, because a concern of a prediction does not name its check.
+ * For a rule that only a newer agent knows, it returns the id.
+ */
 function describeRule(check: string, id: string): string {
   const [when = id] = [check, ...Object.keys(tables)].flatMap(each => findRule(each, id)?.when ?? [])
   // The options that enable a rule do not matter here.
@@ -101,7 +104,7 @@ function describeChange({ hosts, section }: ListedSetting): string {
   return `Changed on ${joinWords(hosts, maxNames)}: ${formatSection(section)}`
 }
 
-/** Returns a function for texts that name a website with a path. That path is the value of a setting of the proxy. */
+/** Returns a function that replaces the paths of websites in a text with `/…`, because they are settings of the proxy. */
 function prepareHidingOfPaths({ trees }: Cluster): (text: string) => string {
   const paths: string[] = trees
     .flatMap(({ websites }) => websites.flatMap(({ routes }) => routes))

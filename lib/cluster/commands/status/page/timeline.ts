@@ -8,6 +8,7 @@ import { html, type Markup } from './markup.ts'
 
 /** Size limits of the event list. On a wall screen, the events share their column with the forecasts. */
 const max = { lines: 15, charactersInLine: 48, listed: 200 }
+/** The minimum number of events in the list, and the minimum time that the lanes show. */
 const minShown = 3
 const minMs = 180_000
 
@@ -19,16 +20,16 @@ export function renderTimeline(
   const { moments, remarks } = texts.timeline
   const earliest = cluster.began - since * 1000
   const events = listEvents(cluster.directors).filter(({ time }) => time >= earliest)
-  const buckets = listRolePeriods(cluster, earliest)
+  const rolePeriods = listRolePeriods(cluster, earliest)
   const changes = listChanges(runs).filter(({ time }) => time >= earliest)
-  // Short logs get the whole width.
-  const known = [...buckets.map(({ from }) => from), events[0]?.time ?? [], changes[0]?.time ?? []].flat()
+  // The lanes begin at the first known time, so that short logs get the whole width.
+  const known = [...rolePeriods.map(({ from }) => from), events[0]?.time ?? [], changes[0]?.time ?? []].flat()
   const first = known.reduce((one, other) => Math.min(one, other), cluster.ended - minMs)
-  const start = buckets.length === 0 ? earliest : Math.max(earliest, first)
+  const start = rolePeriods.length === 0 ? earliest : Math.max(earliest, first)
   const span = cluster.ended - start
   const place = (time: number) => Math.min(100, Math.round((200 * (time - start)) / span) / 2)
   const lanes = cluster.directors.map(({ name }) => {
-    const bands = buckets
+    const bands = rolePeriods
       .filter(({ host }) => host === name)
       .map(({ from, to, isMaster }) => drawPart(isMaster ? 'master' : 'known', place(from), place(to)))
     const marks = events.filter(({ host }) => host === name).map(({ time }) => drawPart('event', place(time)))
@@ -41,7 +42,7 @@ export function renderTimeline(
   const shown = countFitting(all, max.lines - 2 * forecasts.length)
   const rest = all.slice(shown)
   const notes = remarks.map(remark => html`<p class="note">${remark}</p>`)
-  const hasAllLogs = cluster.directors.every(({ name }) => buckets.some(({ host }) => host === name))
+  const hasAllLogs = cluster.directors.every(({ name }) => rolePeriods.some(({ host }) => host === name))
   const tick = (part: number) =>
     html`<span>${formatTime(start + part * span, cluster.ended).slice(0, -3)}</span>`
   return html`<section class="timeline"><h3>The last ${describeAge(start === earliest ? since : span / 1000)}<span><i class="master"></i> MASTER <i class="event"></i> event <i class="unknown"></i> unknown</span></h3>
@@ -65,7 +66,10 @@ function drawPart(className: string, from: number, to?: number): Markup {
   return html`<i class="${className}" style="left:${from}%${to !== undefined && `;width:${to - from}%`}"></i>`
 }
 
-/** Lists the changes of the two verdicts between the runs of --every. No log shows what clients got, but these runs do. */
+/**
+ * Lists the changes of the verdicts on redundancy (`reserve`) and clients between the runs of --every.
+ * No log shows what clients got, but these runs do.
+ */
 function listChanges(runs: readonly ChartSample[]): TimelineEntry[] {
   return runs.flatMap((run, at) =>
     (['reserve', 'clients'] as const).flatMap(question => {

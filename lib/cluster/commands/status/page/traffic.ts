@@ -113,9 +113,8 @@ function describeTotals(
   { services }: Picture,
   { services: shown, status: { cluster } }: ClusterDashboard,
 ): string {
-  // The diagram lacks the real servers of a service that is not in the IPVS table.
   const servers = services.flatMap(service => service.servers)
-  // The picture lacks the real servers of a service that is not in the table.
+  // The diagram lacks the real servers of a service that is not in the IPVS table.
   const configured = cluster.services.flatMap(service =>
     service.servers.map(({ address }) => cluster.index.nameOf(address)),
   )

@@ -11,6 +11,7 @@ import type { PageStep } from './texts.ts'
 /** The maximum number of further faults, and of characters in the description of one. */
 const max = { otherFaults: 2, characters: 240 }
 
+/** Renders a tile for clients and one for redundancy (`reserve`), each with a bar for each recent run. */
 export function renderVerdicts(
   { verdicts, status, texts }: ClusterDashboard,
   runs: readonly ChartSample[],

@@ -65,7 +65,7 @@ export function foldPicture({ vips, directors, services }: Picture, capacity: Fo
   const byHealth = Object.groupBy(services, ({ health }) => health)
   const { troubled: withProblems = [], well = [], 'not checked': unchecked = [] } = byHealth
   const sorted = groupAlike(withProblems, describeProblems).toSorted(orderBy(rankOf))
-  // Each of the first faults has its place in the diagram, however many services the ones before it affect.
+  // The first three faults are always shown, however many services the ones before them affect.
   const leading = new Set([1, 2, 3].map(fault => sorted.find(group => faultsOf(group).includes(fault))))
   const groups = sorted.toSorted(orderBy(each => !leading.has(each)))
   // Beside a fault, healthy services would only distract.
@@ -123,7 +123,10 @@ function describeProblems({ mark, servers, websites }: ServiceRow): string {
   ])
 }
 
-/** Returns the sort key of a group of services: by the number of its first fault, and then by whether clients notice it. */
+/**
+ * Returns the sort key of a group of services: the number of its first fault, or 1000 without one.
+ * For the same fault, a service with a mark of its own comes first, because clients notice that.
+ */
 function rankOf(group: readonly ServiceRow[]): number {
   return 2 * Math.min(1_000, ...faultsOf(group)) + Number(group[0]?.mark === undefined)
 }
@@ -132,6 +135,7 @@ function faultsOf([first]: readonly ServiceRow[]): number[] {
   return [first, ...(first?.servers ?? [])].flatMap(each => each?.mark?.fault ?? [])
 }
 
+/** Shortens one service. `alike` is the number of further services with the same problem, for which it stands. */
 export function foldService(service: ServiceRow, alike: number, capacity: ServiceFoldLimits): FoldedService {
   const moreAlike = alike === 0 ? undefined : `the same for ${count(alike, 'more service')}`
   if (!hasWebsites(service)) {
@@ -147,7 +151,7 @@ function foldServers(
   noun: string,
 ): Pick<FoldedService, 'servers' | 'moreServers'> {
   const byUrgency = servers.toSorted(orderBy(each => -urgencyOf(each)))
-  // The last server that works has all clients.
+  // If only one server is left without a problem, it has all clients, so it gets the second place.
   const [last, other] = servers.filter(server => !isNoteworthy(server))
   if (last && !other) byUrgency.splice(1, 0, last)
   const kept = new Set(servers.length <= max ? servers : byUrgency.slice(0, max - 1))
@@ -176,7 +180,7 @@ function foldWebsites(
     JSON.stringify([names.length === 0, mark, pools.map(({ name, paths }) => [name, paths])])
   const rankOf = ({ health, mark }: WebsiteRow): number =>
     10 * healths.indexOf(health) + (mark === undefined ? 9 : severity(mark.state))
-  // The unknown names are no further website if they go to the pool of a named one.
+  // A website without names serves all other names. It gets no line if it only uses pools of named websites.
   const named = new Set(websites.flatMap(({ names, pools }) => (names.length > 0 ? namesOf(pools) : [])))
   const distinct = websites.filter(
     ({ names, pools }) => names.length > 0 || !pools.every(({ name }) => named.has(name)) || named.size === 0,
@@ -203,7 +207,7 @@ function foldWebsites(
       const title: string =
         name !== undefined && same.length > 1 ? `${first} and ${same.length - 1} more` : first
       const byUrgency = pools.map(foldPool).toSorted(orderBy(({ servers }) => servers.length === 0))
-      // The line names the pools too, so their numbers stand in for those of a single website.
+      // A line for several websites, or for one without rates, shows the rates of its pools.
       const measured = same.length === 1 && same[0].traffic !== undefined ? same : pools
       return { title, health, mark, pools: byUrgency, traffic: sumRates(measured.map(each => each.traffic)) }
     }),

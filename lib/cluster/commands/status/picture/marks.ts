@@ -31,7 +31,7 @@ export function placeMarks({ causes }: Summary): Marks {
       for (const key of listPlaces(problem, isCause))
         marks.getOrInsert(key, { state: problem.state, fault, isCause })
   }
-  // A director must not look better than the outage that it causes.
+  // `alike` is the cause with its equals on other hosts. A director gets the state of the whole fault, which may be an outage.
   for (const [at, { cause, alike, state }] of causes.entries()) {
     add(
       alike.map(problem =>
@@ -42,7 +42,7 @@ export function placeMarks({ causes }: Summary): Marks {
     )
   }
   for (const [at, { consequences }] of causes.entries()) add(consequences, at + 1, false)
-  // A service must not look better than in the alarm about clients.
+  // A service gets at least the state of the impact on its clients, as in their alarm.
   for (const [at, { impacts }] of causes.entries()) {
     for (const { target, state } of impacts) {
       if (typeof target === 'string') continue
@@ -53,6 +53,7 @@ export function placeMarks({ causes }: Summary): Marks {
   return marks
 }
 
+/** Returns the keys of the elements that a problem marks. Its `place` is the kind of element that it is about. */
 function listPlaces(problem: Problem, isCause: boolean): string[] {
   const { rule, about, values, place, host, peer, check } = problem
   const { vips = [], services = [], servers = new Set() } = problem
@@ -72,10 +73,11 @@ function listPlaces(problem: Problem, isCause: boolean): string[] {
   if (place === 'service') return [...keys.map(key => `service ${key}`), ...(isCause ? ofServers : [])]
   // A director that reports the fault of another host is not broken.
   if (!isCause) return []
-  // The diagram has the pools of the director that gets the clients.
+  // The diagram only has the pools of the director that gets the clients (`isHeld`).
   const pools = values.isHeld && values.pool !== undefined ? (about.pools ?? [values.pool]) : []
   const ofPools: string[] = pools.flatMap(name => keys.map(key => `pool ${name} ${key}`))
   if (rule === 'server-outlier') return ofServers
+  // Failing backends do not mark the director, unless other directors (`witnesses`) do not have this fault.
   if (about.backEnds !== undefined && values.witnesses === undefined) return [...ofPools, ...ofServers]
   const hosts = [host, peer ?? []].flat().map(name => `host ${name}`)
   return [...hosts, ...ofPools, ...(servers.size > 0 ? ofServers : keys.map(key => `service ${key}`))]

@@ -73,7 +73,8 @@ function groupVips({ vips, isOneHost }: Cluster, marks: Marks): VipGroup[] {
 function describeRole(director: Director, { directors }: Cluster): string {
   if (!director.agent.or(false)) return 'no answer'
   const instances = director.instances.or(undefined)
-  // A broken keepalived.conf has no instances either.
+  // All directors must lack instances, because a single broken keepalived.conf has none either.
+  // `or(x)` returns the observed value, or x if it is unknown.
   if (directors.every(director => director.instances.or([]).length === 0) && instances !== undefined)
     return 'without VRRP'
   const known = instances?.map(findRole).filter(role => role !== 'unknown') ?? []

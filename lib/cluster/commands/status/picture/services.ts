@@ -69,7 +69,7 @@ export interface PoolRow extends Measured {
 export interface ServerRow extends Marked, Measured, Pick<Server, 'name' | 'inUse' | 'alive' | 'role'> {
   readonly weight: number | undefined
   /**
-   * Its state in the IPVS table, or in a proxy. `unused`: its weight is 0.
+   * Its state in the IPVS table, or in a proxy. `unused`: its weight is 0. `stray`: the configuration lacks it.
    * `standby`: a sorry server or a backup that is not needed.
    */
   readonly state: (typeof serverStates)[number] | 'unused' | 'missing' | 'sorry server' | 'stray'
@@ -81,6 +81,7 @@ export interface ServerRow extends Marked, Measured, Pick<Server, 'name' | 'inUs
   readonly share: number | undefined
 }
 
+/** Builds the row of a service. Its `branches` are its parts in the balancers, first that of the director with the clients. */
 export function drawService(
   service: Service,
   marks: Marks,
@@ -119,19 +120,20 @@ export function drawService(
   const websites: WebsiteRow[] = service.websites
     .filter(website => !isRejectingDefaultServer(website))
     .map(website => ({ ...drawWebsite(website, pools, key, marks), traffic: rates.get(website) }))
-  const isLost: boolean = service.pools.some(({ isMissing }) => isMissing)
+  const isMissingInTable: boolean = service.pools.some(({ isMissing }) => isMissing)
   const mark = marks.get(`service ${key}`)
   const isAsked: boolean = test === 'asked' || directors.length === 0
-  // One host sends no requests, so its table counts. But that says nothing about a service whose VIP does not work.
+  // A run for one host sends no test requests, so its IPVS table counts instead, unless the VIP has a fault.
   const isKnown = isAsked || (isOneHost && branches.length > 0 && !marks.has(`vip ${vip}`))
-  const hasProblem = mark !== undefined || isLost || websites.some(({ health }) => health === 'troubled')
+  const hasProblem =
+    mark !== undefined || isMissingInTable || websites.some(({ health }) => health === 'troubled')
   const settings: string = balancer.proxy ? balancer.name : (service.pools[0]?.settings ?? '')
   return {
     key,
     name: nameService(service),
-    settings: isLost ? 'not in the table' : settings,
+    settings: isMissingInTable ? 'not in the table' : settings,
     health: hasProblem ? 'troubled' : isKnown ? 'well' : 'not checked',
-    servers: isLost ? servers.filter(server => server.mark !== undefined) : servers,
+    servers: isMissingInTable ? servers.filter(server => server.mark !== undefined) : servers,
     noun: balancer.noun,
     websites,
     mark,

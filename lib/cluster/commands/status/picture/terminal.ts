@@ -90,6 +90,7 @@ function drawDirectors(directors: readonly DirectorBox[], hasBelow: boolean, sty
     : [...lines, `  │  ${count(directors.length - shown.length, 'more director')}`]
 }
 
+/** Draws boxes side by side. With `goesOn`, the line continues below them. The cause of a fault has a double frame. */
 function drawRow(row: readonly DirectorBox[], goesOn: boolean, style: Style): string[] {
   const { columns, gap } = row.length > 2 ? narrowBox : wideBox
   const joined = Math.max(
@@ -180,6 +181,7 @@ function drawServers(
 function drawServer(server: ServerRow, longest: number, columns: number): string {
   const { name, weight, share, traffic } = server
   const state = describeServer(server)
+  // The bar has 8 cells of 12.5 % each.
   const filled = Math.round((share ?? 0) / 12.5)
   const line = (bar: string | undefined) =>
     [

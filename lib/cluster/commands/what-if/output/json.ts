@@ -35,6 +35,7 @@ function describeState(state: State): object {
  */
 function describePrediction(prediction: Prediction, isBrief: boolean): object {
   const { question, condition, outcome, concerns, vips, services, broken, notes, changes, steps } = prediction
+  // `isTracked`: its instance tracks what has failed. With a `doubt`, the owners in `after` are only a guess.
   const isConcerned = (result: VipFailoverResult) =>
     hasMoved(result) || result.isTracked || result.doubt || result.after.length !== 1
   return {

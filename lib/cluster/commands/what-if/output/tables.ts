@@ -28,6 +28,10 @@ export function renderFailures(predictions: readonly Prediction[], style: WhatIf
   return [...alignColumns(['if', 'verdict', 'afterwards', 'no answer', 'connections'], rows), ...rest]
 }
 
+/**
+ * Returns the cells "afterwards", "no answer" and "connections". It names the VIPs that move, that end without exactly one owner,
+ * or that stay on the director although something that their instance tracks has failed.
+ */
 function summarize(prediction: Prediction): string[] {
   const { question, vips, services, broken, concerns } = prediction
   if (stateOf(prediction) === 'UNKNOWN') return ['unknown']
@@ -40,7 +44,7 @@ function summarize(prediction: Prediction): string[] {
   const left = services.map(({ after }) => after.length)
   const pools = vipOwners.length > 0 || left.length === 0 ? [] : [describePools(services, left)]
   const gap = findMax(vips, vip => findOutageSeconds(vip)?.most)
-  // A replica with old data does answer.
+  // Skip the concern about a replica with old data, which does answer. A CRITICAL one without `seconds` counts as lasting.
   const worst = concerns.find(({ values }) => values?.reason !== 'replica-outdated')
   const isLasting = worst?.state === 'CRITICAL' && worst.values?.seconds === undefined
   return [
@@ -50,7 +54,10 @@ function summarize(prediction: Prediction): string[] {
   ]
 }
 
-/** Describes how long clients get no response. `gap` is the time in seconds in which no client of a VIP gets one. */
+/**
+ * Describes how long clients get no response. `gap` is the time in seconds in which no client of a VIP gets one.
+ * `noticed` is the time in which some fail, until a health check notices. `isTriedAgain`: a proxy keeps retrying a dead server.
+ */
 function describeSilence(gap: number, services: readonly PredictedServiceImpact[]): string {
   if (services.some(awaitsLeader)) return 'until then'
   const noticed = findMax(services, service => service.noticed?.most)
@@ -85,8 +92,8 @@ function nameSomeVips(names: readonly string[]): string {
   return names.length > 2 ? count(names.length, 'VIP') : joinWords(names)
 }
 
-function describeVipOwners(course: VipFailoverResult): string {
-  return nameVipOwners(course) ?? 'unknown'
+function describeVipOwners(result: VipFailoverResult): string {
+  return nameVipOwners(result) ?? 'unknown'
 }
 
 /** Renders the owner of each VIP, before and afterwards. VIPs with the same outcome share a line. */

@@ -15,7 +15,10 @@ import { describeLimit, findVerdict, listAllGaps, verdicts, type WhatIfStyle } f
 
 const max = { concerns: 4, changes: 20, gaps: 6 }
 
-/** Renders the predictions as text, the verdict first. Sentences are not wrapped, so that commands can be pasted. */
+/**
+ * Renders the output of `lvs-checks what-if`, the verdict first. Sentences are not wrapped, so that commands can be pasted.
+ * If the verdict is safe or degraded (`isAllowed`), the first line also says what it does not cover.
+ */
 export function renderText({ cluster, predictions }: WhatIfResult, style: WhatIfStyle): string {
   const blocks = style.isTable
     ? renderAll(predictions, cluster, style)
@@ -50,6 +53,7 @@ function renderWhole(steps: readonly Prediction[], style: WhatIfStyle): string[]
   ]
 }
 
+/** Renders the blocks for all single failures: the verdict or the concerns, and then the table. */
 function renderAll(
   predictions: readonly Prediction[],
   { services }: Cluster,
@@ -68,11 +72,15 @@ function renderAll(
   ]
 }
 
+/** Renders the blocks of one prediction. If a concern says that it cannot predict, and names no VIPs, the tables are omitted. */
 function renderOne(prediction: Prediction, cluster: Cluster, style: WhatIfStyle): (readonly string[])[] {
   const { condition, outcome, broken, notes, concerns } = prediction
   const state = stateOf(prediction)
-  const isBlind = concerns.some(({ rule, about }) => rule === 'cannot-predict' && about.vips === undefined)
+  const cannotPredict = concerns.some(
+    ({ rule, about }) => rule === 'cannot-predict' && about.vips === undefined,
+  )
   const breaksFlows: boolean = concerns.some(({ values }) => Number(values?.flows) > 0)
+  // `broken` is the number of open connections that break. A 0 is not shown if a concern counts affected UDP flows.
   const connections = broken === undefined || (broken === 0 && breaksFlows) ? [] : [describeBroken(broken)]
   return [
     state === 'OK'
@@ -80,7 +88,7 @@ function renderOne(prediction: Prediction, cluster: Cluster, style: WhatIfStyle)
       : [],
     ...renderConcerns([prediction], style),
     renderChanges(prediction, style),
-    ...(isBlind
+    ...(cannotPredict
       ? []
       : [
           renderVips(prediction, style),
