@@ -25,6 +25,10 @@ export interface ClusterCode {
   readonly gatherRelay: typeof gatherRelay
 }
 
+/**
+ * Defines check_lvs_cluster with its two modes: the check of a cluster, and --relay. `parts` are the checks of one host or VIP.
+ * `memory` is the alarm state that the last run has saved, and `alarm` is the number of a service that only repeats a result.
+ */
 export const defineClusterCheck = (code: ClusterCode): Check =>
   defineCheck({
     name: 'check_lvs_cluster',
@@ -51,14 +55,14 @@ export const defineClusterCheck = (code: ClusterCode): Check =>
           return { ...(await gatherCluster(parts, withMemory(options, memory), probes, deadline)), memory }
         },
         isLight: ({ alarm }) => alarm !== undefined,
-        // Without the snapshot of this service, a dozen other services query the cluster themselves, and the queue only
-        // grows.
+        // `lvs-checks serve` runs Clients first.
+        // Without its shared snapshot, a dozen other services query the cluster themselves, and the queue only grows.
         isUrgent: ({ about }) => about === 'clients',
         judge: ({ snapshot, cluster: known, memory }, given) => {
           const options = withMemory(given, memory)
           const { alarm, previous, state, certificates } = options
           if (alarm !== undefined && previous !== undefined) return judgeNumbered(alarm, previous)
-          // The caller of --with only reads the response, so a diagnosis would cost each director time in vain.
+          // The caller of --agent --with only reads the packed response, so a diagnosis would waste the time of each director.
           if (options.agent && options.with.length > 0) return judgeReports(snapshot)
           const states = new Map(state.map(each => [each.rule, each.state]))
           const judged: Snapshot = certificates === 'ignore' ? ignoreExpiring(snapshot) : snapshot

@@ -26,7 +26,10 @@ export function findCutOff({ cause, alike }: Fault, cluster: Cluster): CutOff | 
   return { hosts, from: hasTrait(cause.rule, 'silent host') ? undefined : cause.host, sign }
 }
 
-/** Returns the hosts that do not respond according to a problem, and of which it does not know whether they are running. */
+/**
+ * Returns the hosts that do not respond according to a problem, unless it shows that they are running.
+ * It shows that with an ARP reply, or with another director that reaches them (`witnesses`, `reachedByOtherDirector`).
+ */
 function listSilent({ rule, variant, place, host, check, servers = new Set(), values }: Problem): string[] {
   if (hasTrait(rule, 'silent host')) {
     const isKnown: boolean = variant === 'up' || rule === 'host-silent' || values.answersArp === true
@@ -50,6 +53,7 @@ function findSignOfLife(name: string, cluster: Cluster): string | undefined {
   if (services.some(answersDirectly)) return 'it answers a direct request'
   if (hosts.some(({ answersPing }) => answersPing.or(false))) return 'it answers ping'
   const others = directors.filter(director => director.name !== name)
+  // A VIP that answers, although all other directors report that they lack it, must be on this director.
   const served = vips.find(
     ({ address, holders, instances, answersPing, floating }) =>
       floating === undefined &&

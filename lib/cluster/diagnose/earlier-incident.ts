@@ -1,3 +1,5 @@
+/** Recognizes the traces that a past incident has left in the log of keepalived, so that they cause no second alarm. */
+
 import type { Cluster } from '#model/cluster.ts'
 import { listRootDisturbances } from '#model/evaluate/flapping.ts'
 import type { Fault } from '#model/fault.ts'
@@ -12,6 +14,10 @@ export function belongsToEarlierIncident(fault: Fault, cluster: Cluster): boolea
   return problemsOf(fault).every(problem => isTrace(problem) && hasIncident(problem, cluster))
 }
 
+/**
+ * True if a saved incident or downtime explains the log entry of this problem, which is `seconds` old.
+ * For flapping, it must explain at least one disturbance, and the others must be too few for an alarm.
+ */
 function hasIncident({ rule, host, values: { seconds, instance } }: Problem, cluster: Cluster): boolean {
   if (rule !== 'flapping') return seconds !== undefined && isExplained(host, seconds, cluster)
   const disruptions = listRootDisturbances(host, `${instance}`, cluster)

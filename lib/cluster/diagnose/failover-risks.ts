@@ -40,9 +40,9 @@ import type { ReasonId } from '#rules/concerns.ts'
 import { type FailoverRule, ofElection, ofServers } from '#rules/failover.ts'
 import { findLinks, findRule, hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
 
-/** The failover risks that raise an alarm, and what could not be predicted. */
+/** The failover risks that raise an alarm (`weaknesses`), and what could not be predicted (`unseen`). */
 export interface FailoverRisks extends Pick<FailoverOutlook, 'weaknesses' | 'unseen'> {
-  /** The keys of the failover risks that this run can neither show nor rule out. */
+  /** The keys of the failover risks that this run can neither show nor rule out. An open alarm about them does not end. */
   readonly undecided?: readonly string[] | 'all'
   /** True if somebody works on a director. */
   readonly isChanging?: boolean
@@ -53,27 +53,31 @@ export interface FailoverRisks extends Pick<FailoverOutlook, 'weaknesses' | 'uns
 const subject = 'the next failover'
 const noTime: Gap = { subject, reason: 'no time was left', actions: [fix('Use a larger -t')] }
 
-/** Finds the failover risks that do not follow from a fault. Returns undefined if the snapshot has nothing to predict from. */
+/**
+ * Finds the failover risks that do not follow from a fault. Returns undefined if the snapshot has nothing to predict from.
+ * A concern is one thing that would be wrong after a simulated failure. `accepted` are the rules that the site file turns off.
+ */
 export function findFailoverRisks(observed: Cluster): FailoverRisks | undefined {
   const { directors, isLate, problems, accepted } = observed
   if (!hasConfiguration(observed) || observed.isOnlyConfiguration) return undefined
   if (isLate) return { weaknesses: [], unseen: directors.length < 2 ? [] : [noTime], undecided: 'all' }
 
-  // Such problems would leave each prediction in doubt.
+  // Omit the problems in which VIPs do not follow the roles, because they would leave each prediction in doubt.
   const cluster: Cluster = { ...observed, problems: problems.filter(problem => !contradictsRoles(problem)) }
   const [unsettled] = listUnsettledRoles(observed)
-  const played: Prediction[] = selectConcerns(
+  const predictions: Prediction[] = selectConcerns(
     predictAsConfigured(cluster, unsettled === undefined),
     ({ rule }) => !accepted.includes(rule),
   )
   const repeated = new Set(
-    played.flatMap(({ concerns }) => concerns.filter(concern => repeatsFault(concern, problems))),
+    predictions.flatMap(({ concerns }) => concerns.filter(concern => repeatsFault(concern, problems))),
   )
-  const own: Prediction[] = selectConcerns(played, concern => !repeated.has(concern))
+  const own: Prediction[] = selectConcerns(predictions, concern => !repeated.has(concern))
   const { weaknesses: risks } = makeOutlook(own)
   const doubts: FailoverRisk[] = risks.filter(({ state }) => state === 'UNKNOWN')
   const changing: string[] = namesOf(directors.filter(director => isWorkedOn(director, observed)))
-  const older: string[] = namesOf(directors.filter(director => hasOutdatedAgent(director, observed)))
+  const outdatedAgents: string[] = namesOf(directors.filter(director => hasOutdatedAgent(director, observed)))
+  // True if a fault, a change or a missing result may hide a risk.
   const mayHide: boolean =
     unsettled !== undefined ||
     changing.length + repeated.size > 0 ||
@@ -90,7 +94,7 @@ export function findFailoverRisks(observed: Cluster): FailoverRisks | undefined 
     ),
     undecided: mayHide ? 'all' : unproven.filter(rule => !accepted.includes(rule)),
     weaknesses: risks.filter(isRisk),
-    unseen: directors.length < 2 ? [] : listUnseen(older, unsettled, doubts, cluster),
+    unseen: directors.length < 2 ? [] : listUnseen(outdatedAgents, unsettled, doubts, cluster),
   }
 }
 
@@ -129,13 +133,13 @@ function selectConcerns(
 
 /** Returns the gap that says why a failover cannot be fully predicted. Only the first reason is reported. */
 function listUnseen(
-  older: readonly string[],
+  outdatedAgents: readonly string[],
   unsettled: string | undefined,
   [doubt]: readonly FailoverRisk[],
   cluster: Cluster,
 ): Gap[] {
-  const names: string = joinWords(older, 3)
-  if (older.length > 0)
+  const names: string = joinWords(outdatedAgents, 3)
+  if (outdatedAgents.length > 0)
     return [makeGap(subject, `the trackers of ${names} are unknown`, adviseUpgrade(names))]
   const name: string = cluster.instances.length === 0 ? 'the loss of a director' : subject
   if (unsettled !== undefined) return [makeGap(name, unsettled)]
@@ -147,7 +151,7 @@ function listUnseen(
 }
 
 /**
- * True if somebody works on this director: it is in maintenance, or has an edited file.
+ * True if somebody works on this director: it is in maintenance, or has an edited file that is not loaded (`next`).
  * That file only counts until its missing reload is a fault.
  */
 function isWorkedOn({ name, isPlanned, next }: Director, { weighed }: Cluster): boolean {
@@ -165,8 +169,8 @@ function hasOutdatedAgent({ name, description, model, isUp }: Director, { proble
 }
 
 /**
- * Predicts each single failure while the roles are broken or changing, without the concerns that only follow from that.
- * The loss of a server does not depend on the election.
+ * Predicts each single failure while the roles are broken or changing.
+ * It only keeps the concerns that would remain after the roles are repaired. The loss of a server does not depend on the roles.
  */
 function predictLasting(cluster: Cluster): Prediction[] {
   if (listGeneralDoubts(cluster).length > 0) return []
@@ -176,7 +180,7 @@ function predictLasting(cluster: Cluster): Prediction[] {
   const isLasting = (concern: Concern, { question }: Prediction): boolean => {
     const { about, values } = concern
     if (about.vips?.length && about.vips.map(cluster.findVip).every(isVacant)) return false
-    // A failing tracker and a broken hop belong to one director. They last, even if the repair gives the VIP to another one.
+    // A failing tracker and a broken hop on the path belong to one director. They last even if the repair moves the VIP.
     if ('program' in question) return Boolean(findSimulated(situation, about.host ?? '')?.failing.length)
     return values?.hop !== undefined || afterRepair.has(keyOf(concern))
   }
@@ -188,7 +192,7 @@ function predictLasting(cluster: Cluster): Prediction[] {
  * No check reports a failing process, file or BFD session that only changes a priority, so those keep failing.
  */
 function repairRoles({ situation, leaderships, vips, directors: observed }: Cluster): SimulatedCluster {
-  // The connections only show whether their sync works if each VIP has had one owner for a while.
+  // Use the connection table only if each VIP has had one owner for a while. Otherwise it says nothing about the sync.
   const isSteady: boolean =
     vips.every(({ holders }) => holders.length === 1) &&
     !observed.some(({ instances }) => instances.or([]).some(({ isJustTaken }) => isJustTaken))
@@ -229,7 +233,7 @@ function predictAsConfigured(cluster: Cluster, isSettled: boolean): Prediction[]
   for (const { servers, services } of listProxyTrees(cluster).flatMap(({ pools }) => pools))
     if (servers.some(server => isPaused(server) || cluster.planned.includes(server.name)))
       for (const key of services) draining.add(key)
-  // A backend is drained on one director after the other.
+  // A server with weight 0 or in maintenance is drained on purpose, on one director after the other, so it is no risk.
   const isOfDrain = (concern: Concern): boolean =>
     (hasTrait(concern.rule, 'of draining') || lacksBackends(concern)) &&
     (concern.about.services ?? []).every(key => draining.has(key))
@@ -303,8 +307,8 @@ function mayCause(problem: Problem, concern: Concern): boolean {
   const { about, values: { reason } = {} } = concern
   const parts: readonly ClusterComponent[] = (reason ? origins[reason] : listOrigins(concern)) ?? []
   // The IPVS tables are simulated as configured, so only a mistake in a file changes them.
-  const isPlayed: boolean = about.services === undefined || isMistakeInFile(problem.check, problem.rule)
-  return isPlayed && parts.some(part => problem.shows === part || problem.breaks?.includes(part))
+  const isSimulated: boolean = about.services === undefined || isMistakeInFile(problem.check, problem.rule)
+  return isSimulated && parts.some(part => problem.shows === part || problem.breaks?.includes(part))
 }
 
 /** Lists the reasons why the roles of the directors are broken or changing. */

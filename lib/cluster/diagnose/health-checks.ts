@@ -1,3 +1,5 @@
+/** Explains why keepalived keeps a real server that fails its clients: its health check tests something else. */
+
 import { keyForClients } from '#load/plan/address-index.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
@@ -15,7 +17,7 @@ export function findDisagreement(fault: Fault, cluster: Cluster): HealthCheckDis
   const { cause, uncertain } = fault
   if (isOfWebsite(cause) || cause.check === 'check_ipvs_drift') return undefined
   const certain = problemsOf(fault).filter(problem => !uncertain.has(problem))
-  // This health check sees the failure, but keepalived does not react.
+  // With this rule, the health check sees the failure, but keepalived does not react.
   if (certain.some(({ rule }) => rule === 'failed-server-used')) return undefined
   // The sentence is about the service of its cause. Other services may have other health checks.
   return (cause.place === 'service' ? [cause] : certain)
@@ -65,6 +67,10 @@ function findBlindHealthCheck(
   }
 }
 
+/**
+ * Returns the first way in which the health checks of a server differ from the request of a client.
+ * `isConnected`: the failing request has got a connection. `isContent`: its status was right, but its content wrong.
+ */
 function findBlindSpot(
   server: ConfiguredServer,
   service: Service,
@@ -76,10 +82,10 @@ function findBlindSpot(
   if (checks.length === 0) return { of: 'no check' }
   // A script or a file may know anything.
   if (checks.some(({ address }) => address === undefined)) return undefined
-  const near = checks.filter(check => comparePlace(check, server, service).length === 0)
-  if (near.length === 0) return checks.flatMap(check => comparePlace(check, server, service))[0]
-  if (!isConnected) return compareProtocols(near, service)
-  const [check, ...others] = near.filter(({ type }) => type !== 'TCP_CHECK')
+  const onSameEndpoint = checks.filter(check => comparePlace(check, server, service).length === 0)
+  if (onSameEndpoint.length === 0) return checks.flatMap(check => comparePlace(check, server, service))[0]
+  if (!isConnected) return compareProtocols(onSameEndpoint, service)
+  const [check, ...others] = onSameEndpoint.filter(({ type }) => type !== 'TCP_CHECK')
   if (check === undefined) return { of: 'connection only' }
   if (others.length === 0 && check.type === 'DNS_CHECK' && isContent) return { of: 'records' }
   if (others.length > 0 || check.page === undefined || service.request === undefined) return undefined
@@ -92,7 +98,7 @@ function comparePlace(
   server: ConfiguredServer,
   service: Service,
 ): HealthCheckDifference[] {
-  // A firewall mark keeps the port of the client.
+  // A real server without a port, as behind a firewall mark, gets the port of the client.
   const port = server.port || service.port
   if (check.address !== server.address)
     return [{ of: 'address', check: check.address ?? '', client: server.address }]

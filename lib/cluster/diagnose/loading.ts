@@ -9,8 +9,8 @@ import type { Fault } from '#model/fault.ts'
 import { isMistakeInFile } from '#rules/rule-index.ts'
 
 /**
- * Joins the order of `rollOut` with the fix before it, because a notification or the page may show only one step.
- * Omits the order if the directors disagree already, or if only one of them runs keepalived.
+ * Adapts a fix to the action after it that gives the order for changing both directors (`isRollout`). It joins the two, because a
+ * notification may show only one step. It drops the order during a split brain, or if only one keepalived runs.
  */
 export function fitRollout(
   hint: Hint,
@@ -39,7 +39,7 @@ export function fitRollout(
 export function adviseLoading({ cause, alike }: Fault, { directors }: Cluster): Action[] {
   const { check, rule, state, actions } = cause
   const isChange: boolean = isMistakeInFile(check, rule) && state !== 'UNKNOWN' && actions[0]?.kind === 'fix'
-  // A later command among its own actions loads the file. For a difference of two directors, any command does.
+  // Add nothing if a later action has a command, which loads the file. For a difference from a `peer`, any action counts.
   if (
     !isChange ||
     actions.slice(cause.peer === undefined ? 1 : 0).some(({ kind, command }) => kind === 'fix' && command)

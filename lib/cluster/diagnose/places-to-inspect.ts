@@ -12,14 +12,17 @@ import { isUnanswered, type PlacedAction, type Problem } from '#model/problem.ts
 
 type PlaceToInspect = readonly [where: string, command: string, words?: string]
 
-/** Lists the steps for a failure without a known cause. Each step shows something that this run has not seen. */
+/**
+ * Lists the steps for a failure without a known cause. Each step shows something that this run has not seen.
+ * `first` is the label of the first step.
+ */
 export function listPlacesToInspect(
   failing: readonly Problem[],
   cluster: Cluster,
   first = 'next step',
 ): PlacedAction[] {
   const { index, findVip } = cluster
-  // On these hosts, root would see more.
+  // The hosts on which root would see more: their agent is silent, or could not read the firewall (`filterGrant`).
   const unexamined = new Set(
     [...cluster.directors, ...cluster.realServers].flatMap(({ name, agent, filterGrant }) =>
       agent.or(false) && filterGrant === undefined ? [] : name,
@@ -33,6 +36,7 @@ export function listPlacesToInspect(
     failing.flatMap(({ services = [] }) => [...services].flatMap(service => index.serversOf(service))),
   )
   const on = (hosts: readonly string[]) => `on ${joinWords(hosts, 3)}, as root`
+  // Without a scheduler, a program on the directors serves the service, and not IPVS.
   const isLocal = service !== undefined && service.scheduler === undefined
   // The program of a real server that answers a direct request is not the cause of silence.
   const isCleared = (name: string): boolean =>
@@ -66,7 +70,7 @@ export function listPlacesToInspect(
     `tcpdump -ni any ${packets}`,
     'Watch whether requests arrive and answers leave',
   ]
-  // With IPVS, a refusal may come from the director or from a real server.
+  // With IPVS, tcpdump comes first, because it shows whether the director or a real server refuses.
   return makeSteps([...unseen, ...(isLocal ? [...program, watch] : [watch, ...program])], first)
 }
 

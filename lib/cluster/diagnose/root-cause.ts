@@ -14,6 +14,10 @@ export type RootCause =
   /** The checks know what fails, but not why. */
   | { readonly certainty: 'unknown' }
 
+/**
+ * The cause is unknown for a mere symptom, if the settings speak against it (`doubt`), or if a running host is unreachable
+ * (`cutOff`). It is only suspected if the evidence contradicts it (`isDoubted`), or if another cause fits too (`hasRival`).
+ */
 export function findRootCause(fault: Fault, { inquiry, cutOff }: FaultDetails): RootCause {
   const { cause } = fault
   const isSymptom: boolean = isUnexplained(cause) || (hasTrait(cause.rule, 'of traffic') && !cause.hasOwnFix)

@@ -8,7 +8,7 @@ import { migrateView } from './trees.ts'
 /** Converts the unpacked results of an agent. */
 export function migrateAnswer(answer: Json): unknown {
   return toFormat2(answer, () => {
-    // Without the old key, an older monitoring host refuses the whole response. It would misread its parts.
+    // The key has a new name, so that an older monitoring host refuses the whole response instead of misreading its parts.
     moveKey(answer, 'reports', 'results')
     removeQuotations(answer, answer.version)
     addActions(answer.problem)

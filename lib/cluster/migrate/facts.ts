@@ -55,6 +55,7 @@ function inferFromMetrics(report: Json): ObservedFacts {
   }
 }
 
+/** Infers the result of a test request, through the VIP and for each real server, from the problems and the perfdata. */
 function inferRequest(report: Json, metrics: Metrics): RequestResult {
   const { protocol, state } = report
   const problems: Json[] = report.problems
@@ -63,6 +64,7 @@ function inferRequest(report: Json, metrics: Metrics): RequestResult {
   const ofVip: Json[] = problems.filter(problem => !isOfServers(problem))
   const compared = problems.filter(({ rule }) => rule === 'realserver-failed' || rule === 'vip-failed')
   const failed = new Set(compared.flatMap(({ about }) => about?.realServers ?? []))
+  // A real server with a time only counts as healthy if no other problem, and no `doubtful` server, may concern it.
   const isClear: boolean =
     compared.length === problems.length && compared.every(({ values }) => values?.doubtful === undefined)
   const answered = [...metrics].flatMap(([label, value]) => {

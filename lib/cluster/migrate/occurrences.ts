@@ -1,4 +1,7 @@
-/** Converts what 0.12.0 has instead of occurrences: `spells`, `onsets`, `outages` and `replicas`. */
+/**
+ * Converts what 0.12.0 has instead of occurrences: `spells`, `onsets`, `outages` and `replicas`.
+ * An occurrence records the first and the last run that has seen something.
+ */
 
 import type { Json } from '@lvs/host/state'
 
@@ -16,8 +19,8 @@ export function addOccurrences(snapshot: Json): void {
 }
 
 /**
- * Joins the four files of the state directory.
- * @param load returns the content of a file. The name of some has the first VIP instead of the directors.
+ * Converts the four old files of the state directory into the content of one file. Returns undefined if they are damaged.
+ * @param load returns the content of a file. With `isByVip`, the `*` in its name stands for the first VIP, not the directors.
  */
 export async function joinOccurrenceFiles(
   load: (name: string, isByVip: boolean) => Promise<Json>,

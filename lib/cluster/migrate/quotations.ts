@@ -34,7 +34,7 @@ const unquoted: ReadonlySet<string> = new Set([
   'observed',
 ])
 
-/** Filters a response or a saved snapshot that this version has written. */
+/** Filters a response or a saved snapshot in place, if the `version` that has written it is older than 0.12. */
 export function removeQuotations(document: Json, version: unknown): void {
   if (!/^(?:0\.(?:1[2-9]|[2-9]\d)|[1-9]\d*)\./.test(String(version)))
     Object.assign(
@@ -54,6 +54,7 @@ function visit(value: unknown, replace: (text: string) => string): unknown {
   if (Array.isArray(value)) return value.map(each => visit(each, replace))
   if (typeof value !== 'object' || value === null) return value
   const { rule, values, error, pools } = Object(value)
+  // A program, such as HAProxy, with its last logged error.
   if (pools !== undefined && error !== undefined)
     return visitKeys({ ...value, error: { ...error, text: nameError(error.text) } }, replace)
   const raw: unknown = /^(?:service-down|proxy-|standby-unready)/.test(rule) ? values?.error : undefined
@@ -61,7 +62,7 @@ function visit(value: unknown, replace: (text: string) => string): unknown {
     const shown: string = nameError(raw)
     return visitKeys(value, text => text.replace(raw, () => shown))
   }
-  // Their sentences contain the same words.
+  // Drop the quotation in `values.logged`. The sentence has the same words, and is filtered.
   const isRepeated: boolean =
     rule === 'log-repeats' || /^keepalived reports an error/.test(Object(value).text)
   const kept = isRepeated && values ? { ...value, values: { ...values, logged: undefined } } : value

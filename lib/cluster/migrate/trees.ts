@@ -2,7 +2,7 @@
 
 import type { Json } from '@lvs/host/state'
 
-/** @param reports those of the same host */
+/** Converts the programs that an agent has sent about its host, in place. `reports` are the results of the same host. */
 export function migrateView(view: Json, reports: readonly Json[]): void {
   const gaps = new Set(reports.flatMap(({ unchecked = [] }) => unchecked).map(({ subject }) => subject))
   for (const program of view?.programs ?? []) {
@@ -37,6 +37,7 @@ function migratePool(pool: Json, usesAllBackups: boolean, isBlind: boolean): voi
       Object.assign(server, { inUse: 'no', whyUnused: 'backup' })
 }
 
+/** Converts the one `state` of a server into `inUse`, `alive` and `role`. `isBlind`: the agent has not seen the health checks. */
 function inferObservations({ state, reason = '', isUnchecked }: Json, needs: string, isBlind: boolean): Json {
   const role = needs === 'any' ? 'none' : 'unknown'
   switch (state) {

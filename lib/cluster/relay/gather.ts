@@ -1,3 +1,5 @@
+/** Gathers for `check_lvs_cluster --relay`, which returns the result of one check on a director or a real server. */
+
 import type { Probes } from '@lvs/host/probes'
 import type { Deadline, State } from '@lvs/plugin'
 import { quote, splitWords } from '@lvs/plugin/text'
@@ -36,7 +38,7 @@ export async function gatherRelay(
   return askRelay(words, (output, code) => read(output, code, check?.service), options, probes, deadline)
 }
 
-/** Adds a note about the age of a result. JSON and metrics have no room for one. */
+/** Adds a note about the age of a shared result. Only plain text, which begins with a capital letter, has room for one. */
 function addAge(facts: RelayFacts, age: number): RelayFacts {
   if (facts.kind !== 'result' || !/^[A-Z]/.test(facts.output)) return facts
   const notes: string[] = noteAge(age, facts.state).map(note => `note: ${note}\n`)
@@ -49,8 +51,8 @@ function readVersion(output: string): RelayFacts | undefined {
 }
 
 /**
- * Finds the result in the output of a check, which begins with its state, or as --output selects.
- * A shell profile may print something before it.
+ * Finds the result in the output of a check: `SERVICE STATE - `, JSON or metrics. A shell profile may print something before it.
+ * `service` is a pattern for the first word. Control characters become spaces.
  */
 function readResult(
   output: string,

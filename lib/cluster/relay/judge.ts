@@ -1,3 +1,5 @@
+/** Turns the response of another host into the result of `check_lvs_cluster --relay`. */
+
 import type { Failure } from '@lvs/host/probes'
 import { type State, state } from '@lvs/plugin'
 import { report } from '#rules/cluster.ts'

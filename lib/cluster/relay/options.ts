@@ -33,6 +33,7 @@ export const relayOptions = {
 
 export type RelayOptions = Given<typeof relayOptions>
 
+/** The options that have no effect in some calls, and when. */
 export const relayIdle: readonly IneffectiveOptions<RelayOptions>[] = [
   { options: ['check-nrpe'], when: 'without --nrpe', applies: ({ nrpe }) => nrpe === undefined },
   { options: ['ssh-option'], when: 'with --nrpe', applies: ({ nrpe }) => nrpe !== undefined },

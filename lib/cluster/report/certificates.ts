@@ -1,3 +1,8 @@
+/**
+ * Writes the result of `check_lvs_cluster --certificates only`. A certificate with a `time` before the end of the run is a saved
+ * one that this run could not see. One without a `chain` was never seen. One without a `host` is that of the VIP.
+ */
+
 import { formatEndpoint, shortenKey } from '@lvs/host/addresses'
 import { describeAge, describeDaysLeft, groupAlike, type NonEmpty, orderBy } from '@lvs/host/data'
 import { type Action, fix, inspect, runCommand } from '@lvs/host/findings'
@@ -41,7 +46,7 @@ export function rateCertificates({ certificates, ended }: Cluster): RatedCertifi
 /** Returns the verdict for `--certificates only`. Its first line is the whole notification. */
 export function judgeCertificates(cluster: Cluster): Finding {
   const rated: RatedCertificate[] = rateCertificates(cluster)
-  // The request of a service may have met the certificate of one of its websites.
+  // Count a certificate once if both the request of a service and that of one of its websites have met it.
   const ofServices = new Set(
     rated.flatMap(({ service, website, chain }) => (website ? [] : `${service} ${chain.end}`)),
   )
@@ -78,7 +83,7 @@ export function judgeCertificates(cluster: Cluster): Finding {
     : state('OK', sanitizeForNotification(text + mentionGaps(uniq(hidden))))
 }
 
-/** Reports an expiring certificate. `own` are the certificates of one service, worst first. */
+/** Reports an expiring certificate. `certificates` are those of one service or website, worst first. */
 function reportExpiring(certificates: NonEmpty<RatedCertificate>, cluster: Cluster, more = ''): Finding {
   const [worst] = certificates
   const alike: RatedCertificate[] = certificates.filter(({ chain }) => chain.end === worst.chain.end)
@@ -87,6 +92,7 @@ function reportExpiring(certificates: NonEmpty<RatedCertificate>, cluster: Clust
     certificate => certificate.state === 'OK' && certificate.time === cluster.ended,
   )
   const source: string = renewed.find(({ host }) => host)?.host ?? 'the active server'
+  // Some hosts have the new certificate already, and these were forgotten.
   const isForgotten: boolean = hosts.length > 0 && renewed.length > 0
   const [service] = cluster.index.findServices(worst.service)
   const serving: string[] = alike.flatMap(({ host }) => host ?? cluster.findVip(service?.vip).holders)

@@ -29,6 +29,7 @@ export function judgeCluster(cluster: Cluster, options: ClusterOptions): Finding
     options,
   )
   const all: string[] = [...cluster.notes, ...noteAge(cluster.age, finding.state)]
+  // Without -v and JSON, an alarm must fit into the few lines of a notification.
   const isNotification: boolean = finding.state !== 'OK' && isBrief(options)
   const maxNotes: number = isNotification
     ? Math.max(0, maxBodyLines - (finding.explanation?.length ?? 0))
@@ -38,7 +39,7 @@ export function judgeCluster(cluster: Cluster, options: ClusterOptions): Finding
   return notes.length === 0 ? finding : { ...finding, notes }
 }
 
-/** The renderer cuts a longer sentence. */
+/** The longest first line with `isWhole`. The renderer cuts a longer one. */
 const maxWholeLength: number = 400
 
 /** Reports the faults of a cluster. Notifications often show only the first line, so it contains the fix if there is room. */
@@ -51,6 +52,7 @@ function judgeFaults(cluster: Cluster, options: ClusterOptions): Finding {
   const metrics = cluster.failure === undefined ? metricsOf(summary, options) : []
   const write = about === undefined ? String : sanitizeForNotification
   const history = options.since === undefined ? [] : listHistory(cluster, options.since, write)
+  // --about clients or redundancy: the result of a service that notifies.
   if (about !== undefined) {
     const finding = handOver(judgeQuestion(summary, options), cluster, options)
     return { ...finding, metrics, children: [...finding.children, ...history] }
@@ -60,7 +62,7 @@ function judgeFaults(cluster: Cluster, options: ClusterOptions): Finding {
     ...unknowns.map(unknown => state('UNKNOWN', unknown)),
   ]
   if (first === undefined) {
-    // Only planned work is shown without -v.
+    // The remarks need -v, except during maintenance.
     const [details, shown] = cluster.planned.length > 0 ? [[], notes] : [[...remarks, ...unknowns], []]
     return state('OK', `${cluster.name}: ${sentence}`, {
       explanation: summary.basis,
@@ -78,7 +80,8 @@ function judgeFaults(cluster: Cluster, options: ClusterOptions): Finding {
   const others = causes
     .slice(1, maxListed)
     .map((cause, at) => reportCause(cause, summary, `fault ${at + 2}: `))
-  // With the six checks, no other service has the fix, and the mail of Nagios has only this line.
+  // With --regenerate, no other generated service shows the fix, and the e-mail of Nagios has only the first line.
+  // So that line keeps the step, even beyond the usual length.
   const isWhole: boolean =
     options.regenerate !== undefined && step !== undefined && step.length <= maxWholeLength
   return {

@@ -60,9 +60,12 @@ export interface FaultExplanation {
   readonly rootCause: RootCause
 }
 
-/** Finds further details about a fault. With `inquires`, it also compares the settings, which takes the most time. */
+/**
+ * Finds further details about a fault: why the VIP stays (`stay`), why a health check misses the fault (`disagreement`), and
+ * whether a silent host is running (`cutOff`). With `inquires`, it also compares the settings, which takes the most time.
+ */
 export function findDetails(fault: Fault, cluster: Cluster, inquires: boolean): FaultDetails {
-  // Each detail would advise a change.
+  // The evidence contradicts the impact, so nothing should be changed, but each detail would advise a change.
   if (fault.hurtsUsers && fault.hurting.every(({ isDoubted }) => isDoubted)) return {}
   return {
     stay: findMissedFailover(fault, cluster),
@@ -93,22 +96,24 @@ export function explainFault(
       cluster,
     ),
   )
+  // The most important consequence that is certain, and the most important one that is only possible.
   const [result, guess] = [certain, possible].map(all =>
     all.find(({ isHeadline }) => isHeadline && fault.cause.place !== 'service'),
   )
-  // The sentence about clients covers the services that fail.
+  // True if a consequence adds something to the sentence about clients, which covers the services that fail.
   const isNew = ({ problems }: ConsequenceSummary): boolean =>
     problems.some(problem =>
       problem.place === 'service'
         ? !fault.hurting.includes(problem)
         : !(fault.shared && problem.shows === 'pool' && impacts.length > 0),
     )
-  const isVisit = (problem: Problem): boolean => isOfWebsite(problem) && !isMeasured(problem)
+  const isWebsiteRequest = (problem: Problem): boolean => isOfWebsite(problem) && !isMeasured(problem)
   const [who] = describeImpacts(impacts)
   const others: string[] = describeImpacts(
     impacts.filter(({ isSeen, allWebsites }) => isSeen || allWebsites),
   ).flatMap(({ text }) => (text === who?.text ? [] : text))
   const ofRule: NonEmpty<string> = describeShared(fault) ?? describeCause(fault, cluster, stay)
+  // With `doubt`, the settings show that the finding of the rule is not the cause.
   const reason: NonEmpty<string> = inquiry?.doubt
     ? [describeUnknownCause(inquiry)]
     : 'finding' in rootCause && fault.isUnproven
@@ -125,7 +130,7 @@ export function explainFault(
   ]
   const mainSteps: NextStep[] = listMainSteps(fault, cluster, details, rootCause)
   const changes: OutputLine[] = makeLines('change', inquiry ? describeSettings(inquiry, cluster) : [])
-  // "As a result" must not seem to follow from a change.
+  // The effects come before the changes, so that "As a result" does not seem to follow from a change.
   const nearest: OutputLine[] = inquiry?.doubt
     ? [...changes, ...makeLines('effect', describeDoubt(inquiry, ofRule[0]))]
     : [...effects, ...changes]
@@ -141,11 +146,11 @@ export function explainFault(
       inquiry ? describeUnchanged(inquiry, cluster) : [],
     ),
   ]
-  // After the word CRITICAL, the sentence that clients are served must not come first.
-  const relief: string | undefined = fault.state === 'CRITICAL' ? served : undefined
-  const start: string[] = (who === undefined ? [relief ? undefined : served] : [who.text, who.brief]).flatMap(
-    each => (each === undefined ? [] : lowerFirst(each)),
-  )
+  // After the word CRITICAL, the sentence that clients are served follows the cause instead of preceding it.
+  const servedAfterCause: string | undefined = fault.state === 'CRITICAL' ? served : undefined
+  const start: string[] = (
+    who === undefined ? [servedAfterCause ? undefined : served] : [who.text, who.brief]
+  ).flatMap(each => (each === undefined ? [] : lowerFirst(each)))
   const maxLength: number = Math.min(
     usualFreeLength,
     maxFirstLineLength - `${cluster.name.slice(0, 50)} is CRITICAL: `.length,
@@ -154,10 +159,10 @@ export function explainFault(
     const { line, rest } = writeFirstLine(start, reason, [end], maxLength)
     const affected: OutputLine[] = makeLines('clients', others)
     const middle: OutputLine[] = changes.length > 0 ? [...nearest, ...affected] : [...affected, ...nearest]
-    const whole: string = `${line}. ${relief}`
-    if (relief && rest.length + effects.length === 0 && whole.length <= maxLength)
+    const whole: string = `${line}. ${servedAfterCause}`
+    if (servedAfterCause && rest.length + effects.length === 0 && whole.length <= maxLength)
       return { line: whole, body: [...middle, ...further] }
-    const well: OutputLine[] = makeLines('clients', relief ? [relief] : [])
+    const well: OutputLine[] = makeLines('clients', servedAfterCause ? [servedAfterCause] : [])
     return {
       line,
       body: [...makeCauseLines(rest, fault.cause.values.comparison), ...middle, ...well, ...further],
@@ -182,7 +187,7 @@ export function explainFault(
         .filter(
           summary =>
             summary !== result &&
-            (isNew(summary) || !(summary.isHeadline || summary.problems.every(isVisit))),
+            (isNew(summary) || !(summary.isHeadline || summary.problems.every(isWebsiteRequest))),
         )
         .map(({ text }) => text),
       ...possible.filter(summary => summary !== guess).map(({ text }) => `perhaps: ${text}`),
@@ -214,6 +219,7 @@ function listMainSteps(
   if (rootCause.certainty === 'unknown')
     return steps.map(step => (fault.cause.traffic ? asWorkaround(step) : step))
   const safe: NextStep[] = steps.filter(({ kind }) => kind !== 'fix')
+  // The cause is only suspected, so the steps that change a host are dropped, unless the problem has its own certain fix.
   if (!fault.cause.isDoubted) return [...safe, ...listStepsForSymptoms(fault, cluster).slice(0, 1)]
   return fault.cause.hasOwnFix ? steps : safe
 }

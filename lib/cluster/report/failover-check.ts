@@ -32,7 +32,10 @@ export function judgeFailover(cluster: Cluster): Finding {
   }
 }
 
-/** Returns the level of a failover risk. No client is affected yet, so it is never CRITICAL. */
+/**
+ * Returns the level of a failover risk. No client is affected yet, so it is never CRITICAL.
+ * `forecast` is the state after the failure. A risk `isByDesign` if the cluster is built that way, as with a single real server.
+ */
 function findLevel({ rule, state: forecast, isByDesign, isPlanned }: FailoverRisk): Level {
   if (isPlanned || failoverRules[rule].state === 'OK') return 'OK'
   if (forecast === 'UNKNOWN') return forecast

@@ -41,7 +41,7 @@ export interface ServerMeasurement extends Server {
   readonly isUp: boolean
 }
 
-/** Milliseconds between the ends of a failover on two directors. */
+/** The most milliseconds between the log entries of one failover on two directors. */
 export const failoverMs = 15_000
 /** The milliseconds that a MASTER may take to yield. Logs and ages are only exact to a second. */
 const yieldMs: number = 3_000
@@ -59,6 +59,7 @@ export function listTakeovers({ directors, began, ended, isOneHost }: Cluster): 
     const { name: host, clock } = master.director
     // An agent counts back from its own check, at an unknown moment of this run.
     const [middle, margin] = [Math.round((began + ended) / 2), (ended - began) / 2 + failoverMs]
+    // When each other director has left the role MASTER. `idle.seconds` is the time since then.
     const ends = own.flatMap(({ past }) => (past?.idle?.isExact ? middle - past.idle.seconds * 1000 : []))
     const handedOver = ends.length === 0 ? undefined : Math.max(...ends)
     const { since, kind = 'before the log' } = master.past?.master ?? {}
@@ -68,6 +69,7 @@ export function listTakeovers({ directors, began, ended, isOneHost }: Cluster): 
       const latest: number = time + (ended - began) / 2 + clock.error + yieldMs
       if (handedOver !== undefined && handedOver > time - margin && handedOver < latest)
         return [{ instance, host, time, kind: 'failover' }]
+      // The directors that had not been MASTER for a while. If these are all others, nobody has handed the role over.
       const idle = own.filter(
         ({ past }) =>
           past?.idle && middle - past.idle.seconds * 1000 <= time - (past.idle.isExact ? vacancyMs : 0),

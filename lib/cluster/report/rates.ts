@@ -42,7 +42,7 @@ export function measureTraffic(part: DirectorTree | Website | Pool | Server): Ra
   const isCounted = ({ traffic }: Pool | Server): boolean =>
     traffic?.some(traffic => sources.includes(traffic)) === true
   const isWhole: boolean = isCounted(part) || listServing(part).every(isCounted)
-  // A server without this source has requests too.
+  // If a server lacks this source, its requests are missing, so the rate and the share of the pool are unknown.
   return sum && (isWhole ? sum : { ...sum, perSecond: undefined, failedShare: undefined })
 }
 

@@ -46,7 +46,7 @@ export interface Summary {
   readonly state: State
   /** The first cause, or a description of the healthy cluster. */
   readonly sentence: string
-  /** The same as `sentence` without the gaps, for a reader who sees the notes too. */
+  /** The same as `sentence`, without its suffix about what was not checked. */
   readonly headline: string
   /** The traffic on which an OK result about clients is based. Empty if clients are affected. */
   readonly basis: readonly string[]
@@ -68,6 +68,7 @@ export interface Summary {
 }
 
 const maxPlanned = 10
+/** Only so many faults get a comparison of the settings, which is slow. */
 const maxInquiries: number = 10
 
 /** Summarizes a cluster. With `foresees`, it also simulates each single failure. */
@@ -90,6 +91,7 @@ export function summarizeCluster(cluster: Cluster, foresees = true): Summary {
     })
   const outlook = foresees ? findFailoverRisks(cluster) : undefined
   const isAffected: boolean = causes.some(({ hurtsUsers }) => hurtsUsers)
+  // Failures of clients that are too new for a notification.
   const brief: string | undefined = describePendingImpact(cluster)
   const calm = (): string => (brief === undefined ? describeHealthy(cluster) : `${noLastingFault}. ${brief}`)
   const notes: OutputLine[] = [
@@ -127,8 +129,8 @@ export function summarizeCluster(cluster: Cluster, foresees = true): Summary {
 }
 
 /**
- * Returns the sentence that clients are served, which shows at night how urgent a fault is.
- * Returns undefined unless the services are known and each that was tested has responded.
+ * Returns the sentence that clients are served, which shows the reader how urgent a fault is. Returns undefined unless all
+ * services are known, and each tested one has responded. A path without a service and a VIP stands for unknown ones.
  */
 function describeWell(cluster: Cluster, faults: readonly Fault[]): string | undefined {
   const isWell: boolean =
@@ -230,10 +232,13 @@ function describeOwnServices({ services, directors: [director] }: Cluster): stri
 
 const maxRemarks = 3
 
-/** Explains uneven shares in the picture. A standby has only copies of the connections, and maintenance needs no remark. */
+/**
+ * Returns the advice of the agents about uneven shares of connections.
+ * It omits a standby, which has only copies of the connections, and real servers in maintenance.
+ */
 function describeShares({ directors, services, planned, index }: Cluster): string[] {
   const advice = directors.flatMap(({ isActive, shares }) => (isActive ? shares : []))
-  // A test request decides whether real servers close to their uthreshold are full.
+  // Omit the advice about real servers close to their uthreshold if a test request shows whether they are full.
   const isDecided = (key: string): boolean =>
     services.some(service => service.key === key && service.test === 'asked')
   const texts = advice

@@ -2,7 +2,7 @@ import { makeReporter } from '@lvs/checks/rules'
 import { declareValues, type Rules } from '@lvs/host/findings'
 import { resourceRules } from './resources.ts'
 
-/** Kinds of causes that lie on another host, or between the hosts. */
+/** The causes of a VRRP role change that lie on another host, or in the network. */
 export const externalCauseKinds: readonly string[] = ['no adverts', 'lower advert']
 
 interface TrafficValues {
@@ -15,7 +15,12 @@ interface TrafficValues {
   readonly numbers?: string
 }
 
-/** The rules that check_lvs_cluster itself reports. All other rules in its output are those of the checks that it runs. */
+/**
+ * The rules that check_lvs_cluster itself reports. All other rules in its output are those of the checks that it runs.
+ * `when` and `cases` (the exceptions to `state`) go into the manual. `basis` is how a rule knows about an impact on clients.
+ * `shows` is the component that it shows to fail, `breaks` are those that fail because of it, and `explains` lists the rules that
+ * it causes. With `breaks: []`, it causes no symptom.
+ */
 export const clusterRules = {
   'agent-silent': {
     state: 'UNKNOWN',

@@ -2,6 +2,7 @@ import { makeReporter } from '@lvs/checks/rules'
 import type { ClusterComponent, Rules } from '@lvs/host/findings'
 import { clusterRules } from './cluster.ts'
 
+/** The components whose present faults can cause a risk (`followsFrom`), which then only repeats that fault. */
 export const ofElection: readonly ClusterComponent[] = ['adverts', 'instance', 'holder']
 export const ofServers: readonly ClusterComponent[] = ['entry', 'member', 'pool', 'forwarding']
 

@@ -1,3 +1,5 @@
+/** Looks up the definition and the traits of a rule of any check. A trait is a property that several rules share. */
+
 import { checkRules, linksOf } from '@lvs/checks/rules'
 import type { CausalLinks, Rule, Rules, Trait } from '@lvs/host/findings'
 import { type ConfigRule, parserRules } from '@lvs/host/keepalived-conf'
@@ -10,6 +12,7 @@ export function findRule(check: string, id: string): Rule | undefined {
   return Object.hasOwn(table, id) ? table[id] : undefined
 }
 
+/** Returns which component a problem of this rule shows to fail, which ones it breaks, and which rules it explains. */
 export function findLinks(
   check: string,
   { rule, variant }: { readonly rule: string; readonly variant?: string },
@@ -18,8 +21,8 @@ export function findLinks(
 }
 
 /**
- * True if the rule reports a mistake in keepalived.conf.
- * Any such mistake can keep keepalived and the other checks from understanding the file.
+ * True if the rule reports a mistake in keepalived.conf. `checkRules` are the other rules of check_keepalived_config.
+ * Of these, a missing or unreadable file counts too, because it also keeps the checks from knowing the configuration.
  */
 export function isMistakeInFile(check: string, rule: string): boolean {
   const { traits: own = [] } = findRule(check, rule) ?? {}

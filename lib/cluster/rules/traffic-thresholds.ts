@@ -2,7 +2,10 @@
 
 import { type TrafficWindow, testRequestsPerRun } from '@lvs/balancers/traffic'
 
-/** True if the test requests of the monitoring host could explain all these failures. */
+/**
+ * True if the test requests of the monitoring host, at two runs a minute, could explain all these failures.
+ * `visitors.equal` is only set if at least three client addresses are affected.
+ */
 export function mayBeTestRequests({ failed, seconds, visitors }: TrafficWindow): boolean {
   return visitors?.equal === undefined && failed <= 2 * testRequestsPerRun * Math.max(1, seconds / 60)
 }

@@ -45,7 +45,7 @@ export async function askNewServers(
     const servers: NewServer[] = listNewServers(file, cluster, site.services)
     if (servers.length === 0) return []
     const hosts: Map<string, NamedHost> = indexHosts(file, cluster, site)
-    // A server on the loopback is the director itself.
+    // An address without a host is on the loopback, so the server is the director itself.
     return servers.map(server => ({ server, host: hosts.get(server.address) ?? file.source }))
   })
   // If there are too many hosts, query first the servers that do not serve clients yet.
@@ -98,7 +98,7 @@ function indexHosts({ next, source }: PendingReload, cluster: Cluster, site: Sit
   )
 }
 
-/** Names a real server for the output. Without a name in the site file, users know it by its address. */
+/** Names a real server for the output. It uses the address instead of a generated name such as `shop-rs-192.0.2.21`. */
 function nameHost({ name, addresses, isUnreachable }: RealServerHost): NamedHost {
   const [first = name] = addresses
   return {
@@ -108,6 +108,7 @@ function nameHost({ name, addresses, isUnreachable }: RealServerHost): NamedHost
   }
 }
 
+/** Asks the agent of a new server. If that is impossible, it uses the snapshot, and `silence` says why. */
 async function gatherEvidence(
   { name, addresses, isUnreachable }: NamedHost,
   servers: readonly NewServer[],

@@ -57,6 +57,7 @@ export async function askReload(
   context: FileReadContext & EvidenceSources,
 ): Promise<Prediction[]> {
   const read = await Promise.all(requests.map(request => readPending(request, cluster, context)))
+  // A reload with a `plan` can be predicted, and one with a `concern` cannot. `arrived`: keepalived has loaded the file already.
   const { arrived = [], open = [] } = Object.groupBy(
     read.filter(each => 'plan' in each),
     each => (isAlreadyLoaded(each, cluster) ? 'arrived' : 'open'),
@@ -91,6 +92,7 @@ async function readPending(
   const source = cluster.findDirector(host)
   if (source === undefined) throw new UserError(`--reload: ${host} is not a director`)
   const given = file === undefined ? undefined : await readSide(file, source, reading)
+  // For a director that does not describe itself, the copy on this host stands for the old file.
   const path: string | undefined = given && source.description === undefined ? source.copy : undefined
   const copy = path === undefined ? undefined : await readSide(path, source, reading)
   return findPending(request, source, { given, copy }, cluster)
@@ -112,6 +114,7 @@ async function readSide(
   return {
     model: withoutSecrets(whole),
     whole,
+    // Two files of this host can be compared with their exact secrets. A description only has checksums of them.
     outline: { entries: makeOutline(parsed.trees, description === undefined ? secret => secret : undefined) },
     mistakes: listMistakes(readFiles({ ...files.value, read: read.value }), interfaces, true),
   }
@@ -159,6 +162,7 @@ async function runHealthChecks(
   )
 }
 
+/** Runs one new health check: on the director if possible, and otherwise from this host. */
 async function tryCheck(
   checker: KnownChecker,
   pending: PendingReload,
@@ -172,12 +176,14 @@ async function tryCheck(
   if (address === undefined || question?.kind === 'script')
     return unknown(`a prediction does not run a ${type}`)
   const seconds = Math.min(checker.timeout ?? limits.seconds, limits.seconds)
+  // The time must suffice for both attempts.
   if (remaining(context.deadline) < (2 * seconds + 2) * 1000)
     return unknown('no time was left: use a larger -t')
   const there =
     (await runHealthCheckOnDirector(checker, seconds, pending.source, context)) ??
     findOwnResult(address, pending, cluster)
   if (there !== undefined) return there
+  // True if the whole request of the health check (`question`) is known. Otherwise only its port can be tried.
   const isWhole = question !== undefined || type === 'TCP_CHECK' || type === 'PING_CHECK'
   if (!isWhole && !/_GET$|^SMTP/.test(type))
     return unknown(`the description lacks the request of its ${type}`)

@@ -8,7 +8,10 @@ import { loadJournals } from '#save/settings.ts'
 import type { Occurrences } from '#wire/occurrences.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 
-/** Adds the changes of the settings to a new snapshot, builds its model, and saves what the next run needs. */
+/**
+ * Adds the changes of the settings to a new snapshot, builds its model, and saves what the next run needs. If saving fails, it
+ * returns no model, so that the caller builds one with `hasNoStore`, in which no notification waits for a later run.
+ */
 export async function evaluateRun(taken: Snapshot, key: ClusterKey, probes: Probes): Promise<TakenSnapshot> {
   const { past, save: saveJournals } = await loadJournals(taken, key, probes)
   const { run, confirmed, since } = taken.occurrences ?? {}
@@ -23,7 +26,7 @@ export async function evaluateRun(taken: Snapshot, key: ClusterKey, probes: Prob
   return { snapshot: { ...snapshot, hasNoStore: true, savedState: refusal && { refusal } } }
 }
 
-/** Returns the content of the file of occurrences after this run. */
+/** Returns the content of the state file after this run. Its occurrences record when each problem was first and last seen. */
 export function listNextOccurrences(snapshot: Snapshot, cluster: Cluster): Occurrences {
   const { began, ended, directors, occurrences: list, evidence, terms } = cluster
   const active: string[] = directors.flatMap(({ name, isActive }) => (isActive ? name : []))

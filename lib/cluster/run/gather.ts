@@ -27,11 +27,12 @@ export async function gatherCluster(
   return { snapshot: await gatherHere(options, probes, context) }
 }
 
-/** Collects what needs no other host. `probes` share nothing, unlike those of the context. */
+/** Collects what needs no other host. The probes of `context` cache their sources for several checks, and `probes` do not. */
 async function gatherHere(options: ClusterOptions, probes: Probes, context: Context): Promise<Snapshot> {
   const { deadline } = context
   const began = deadline.today()
   const nothing = { layout: emptyLayout(''), reports: [], views: [], began, ended: began }
+  // A numbered service (--alarm) only repeats a saved result.
   if (options.alarm !== undefined) return nothing
   if (options.describe) {
     const { describeSelf } = await import('#agent/describe/describe-self.ts')
@@ -56,7 +57,7 @@ export async function gatherFailover(
   probes: Probes,
   deadline: Deadline,
 ): Promise<TakenSnapshot> {
-  // --state and --strict are about the rules of this check.
+  // --state and --strict apply to the rules of check_lvs_failover, and not to the checks that collect the snapshot.
   const options: ClusterOptions = {
     ...defaultClusterOptions(),
     ...given,

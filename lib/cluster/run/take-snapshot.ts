@@ -21,6 +21,7 @@ const snapshotKeyOptions = ['config', 'config-id', 'skip-copy', 'cluster', ...co
 
 export async function takeSnapshot(given: ClusterOptions, context: Context): Promise<TakenSnapshot> {
   const options: ClusterOptions = await expandWords(given, context.probes)
+  // The flag only joins the key if it is set.
   const declared: string[] = options['no-keepalived'] ? ['no keepalived'] : []
   const place: SharedFile = locateSharedFile(
     options,
@@ -37,6 +38,7 @@ export async function takeSnapshot(given: ClusterOptions, context: Context): Pro
     const { addSavedCertificates } = await import('#save/certificates.ts')
     return { snapshot: await addSavedCertificates(snapshot, options, context.probes) }
   }
+  // With --generated, also report if the generated objects no longer fit the cluster.
   if (options.generated === undefined || snapshot.problem !== undefined) return taken
   const { checkGenerated } = await import('#collect/generated.ts')
   const errors = await checkGenerated(snapshot, options, context.probes)
@@ -60,13 +62,14 @@ async function readSnapshot(
   if (options.previous?.memory?.isChanging) return undefined
   const shared = await findShared(place, options.shared, probes, deadline)
   if (shared === undefined) return undefined
-  const [compared = ''] = shared.text.split(' ', 1)
-  const saved: Snapshot | undefined = readOwnSnapshot(shared.text.slice(compared.length))
+  // The shared text is a number, a space, and the snapshot as JSON. retakeSnapshot() writes it.
+  const [comparisonCount = ''] = shared.text.split(' ', 1)
+  const saved: Snapshot | undefined = readOwnSnapshot(shared.text.slice(comparisonCount.length))
   // Only a new snapshot picks up the state that another node has handed over.
   if (saved === undefined || !hasTakenOver(saved.occurrences, options)) return undefined
   const snapshot: Snapshot = { ...saved, isLate: undefined, age: shared.age }
   return options.configuration
-    ? selectConfiguration(snapshot, Number(compared))
+    ? selectConfiguration(snapshot, Number(comparisonCount))
     : addDowntimes(snapshot, options)
 }
 
@@ -83,21 +86,22 @@ function readOwnSnapshot(text: string): Snapshot | undefined {
   }
 }
 
+/** Restores the numbers that JSON cannot express, which are saved as `{"number":"NaN"}`. */
 function restoreNumber(_: string, value: unknown): unknown {
   const { number } = Object(value)
   return ['NaN', 'Infinity', '-Infinity'].includes(number) ? Number(number) : value
 }
 
 /**
- * Reduces a full snapshot to what --configuration needs. Returns undefined if a director has sent no description: a full
- * snapshot explains that in another way, so --configuration then takes its own.
+ * Reduces a full snapshot to what --configuration needs: its last `comparisonCount` reports, which compare the configurations.
+ * Returns undefined if a director has sent no description: a full snapshot explains that in another way.
  */
-function selectConfiguration(snapshot: Snapshot, compared: number): Snapshot | undefined {
+function selectConfiguration(snapshot: Snapshot, comparisonCount: number): Snapshot | undefined {
   if (snapshot.sources === undefined || snapshot.sources.some(({ silence }) => silence !== undefined))
     return undefined
   return {
     ...snapshot,
-    reports: snapshot.reports.slice(snapshot.reports.length - compared),
+    reports: snapshot.reports.slice(snapshot.reports.length - comparisonCount),
     collectionErrors: snapshot.collectionErrors?.filter(({ kind }) => kind !== 'silent agent'),
     views: [],
     direct: undefined,
@@ -107,6 +111,7 @@ function selectConfiguration(snapshot: Snapshot, compared: number): Snapshot | u
   }
 }
 
+/** Takes a new snapshot, and watches whether the state directory is writable meanwhile. */
 async function takeAndStoreSnapshot(
   place: SharedFile,
   options: ClusterOptions,
@@ -118,6 +123,7 @@ async function takeAndStoreSnapshot(
   )
 }
 
+/** Queries all hosts and saves the state. With --shared, it also shares the snapshot, and adds it to the history. */
 async function retakeSnapshot(
   place: SharedFile,
   options: ClusterOptions,
@@ -125,9 +131,13 @@ async function retakeSnapshot(
 ): Promise<TakenSnapshot> {
   const { probes, deadline } = context
   const isShared: boolean = options.shared !== undefined && !options.configuration && !options.standby
+  // The time at which the snapshot begins. Undefined means that it is not shared, also if /proc is missing.
   const moment = isShared ? await readMoment(probes, deadline) : undefined
+  // The plain outputs of the checks of each agent, by its address. The services with --relay reuse them.
   const outputs = new Map<string, string | undefined>()
-  const { snapshot: present, compared = 0 } = await (await import('#collect/whole-cluster.ts')).surveyWhole(
+  const { snapshot: present, compared: comparisonCount = 0 } = await (
+    await import('#collect/whole-cluster.ts')
+  ).surveyWhole(
     { ...options, downtimes: undefined },
     { ...context, onOutputs: (address, sent) => outputs.set(address, sent) },
   )
@@ -138,10 +148,11 @@ async function retakeSnapshot(
     : await (await import('./evaluate-run.ts')).evaluateRun(own, options, probes)
   if (moment === undefined) return taken
   const { writeSavedSnapshot } = await import('#wire/saved-snapshot.ts')
+  // The shared copy omits the downtimes of this service, because each reader adds its own.
   const text: string = writeSavedSnapshot({ snapshot: { ...taken.snapshot, planned: present.planned } })
   await Promise.all([
-    share(place, `${compared} ${text.trimEnd()}`, moment, probes),
-    // An agent that does not respond must not keep its last outputs.
+    share(place, `${comparisonCount} ${text.trimEnd()}`, moment, probes),
+    // An agent that has not responded gets an empty list, so that its earlier outputs are not reused.
     ...[...outputs].map(([address, sent = '[]']) =>
       share(findOutputs(options, address), sent, moment, probes),
     ),

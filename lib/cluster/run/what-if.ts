@@ -27,7 +27,10 @@ import { findSubject, listSubjects, type ServerOrHost } from '#predict/services/
 import type { Snapshot } from '#wire/snapshot.ts'
 import { askReload, askRestart } from './collect-for-reload.ts'
 
-/** The options of `what-if`. At most one of the first five is set. Without any, every single failure is predicted. */
+/**
+ * The options of `what-if`. At most one of `fail`, `stop`, `reboot`, `restart` and `reload` is set.
+ * Without any, every single failure is predicted.
+ */
 interface WhatIfQuestions {
   /** `HOST` or `HOST:TRACKER` */
   readonly fail: readonly string[]
@@ -114,6 +117,7 @@ export async function predictFromSnapshot(
   return { cluster, predictions: await predict(questions, cluster, { snapshot, found }, context) }
 }
 
+/** Returns the predictions. For planned work on a host, the first step is to schedule a downtime. */
 async function predict(
   questions: WhatIfQuestions,
   cluster: Cluster,
@@ -209,6 +213,7 @@ function predictNamed(words: readonly string[], cluster: Cluster): Prediction[] 
  */
 function readFailure(word: string, cluster: Cluster): FailureEvent | ClusterRealServer {
   const names = listNames(cluster)
+  // Split at the end or at the last colon that leaves a known host name.
   const cuts = [word.length, ...[...word.matchAll(/:/g)].map(({ index }) => index).toReversed()]
   const cut = cuts.find(at => names.has(word.slice(0, at))) ?? cuts[1] ?? word.length
   const host = findHost('--fail', word.slice(0, cut), cluster)
@@ -240,6 +245,7 @@ function listNames({ directors, realServers }: Cluster): Map<string, AnyHost> {
   )
 }
 
+/** Returns the backend of a proxy that `word` names. Undefined for a director or a real server, which have an agent. */
 function findWithoutAgent(word: string, cluster: Cluster): ServerOrHost | undefined {
   return listNames(cluster).has(word) ? undefined : findSubject(word, cluster)
 }

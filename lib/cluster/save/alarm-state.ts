@@ -17,6 +17,7 @@ function writePrefix({ memory = '', about }: ClusterOptions): string {
   return `${memory.replace(/[^\w.-]/g, '_').slice(0, 100)}.${about}.`
 }
 
+/** Returns the name of the file for a receipt, such as `checked at 2026-03-14 03:12:04.123 UTC`: the prefix and its digits. */
 function makeKey(receipt: string, options: ClusterOptions): string {
   return writePrefix(options) + receipt.replace(/\D/g, '')
 }
@@ -41,7 +42,7 @@ export async function saveAlarmState(
   if (!options.memory || !finding.memory?.startsWith(memoryLabel)) return finding
   const receipt: string = writeReceipt(now)
   const older = await listKeys(clusterFiles.pager, writePrefix(options), probes)
-  // After a jump of the clock, the last file is not the newest.
+  // Never delete the file of the previous result. After a jump of the clock, it is not the newest.
   const last: string = makeKey(options.previous?.receipt ?? '', options)
   for (const { name } of older.slice(0, 1 - maxFiles))
     if (name !== last) await openStored(clusterFiles.pager, name, probes).remove()

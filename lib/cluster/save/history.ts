@@ -1,4 +1,8 @@
-/** Saves the snapshots before and after each change of a cluster's verdict, for `status --at` and `status --history`. */
+/**
+ * Saves the snapshots before and after each change of a cluster's verdict, for `status --at` and `status --history`.
+ * A period is a series of snapshots with the same verdict and without a gap.
+ * Only its first and its last snapshot are kept, and the file names carry all data about the period.
+ */
 
 import { basename } from 'node:path'
 import { crc32 } from 'node:zlib'
@@ -96,6 +100,7 @@ function summarize(cluster: Cluster): Pick<PeriodHeader, 'state' | 'verdict'> {
     faults
       .map(fault => {
         const { cause, alike, state, clients, isPlanned } = fault
+        // The word only changes the checksum, so that the log lines after an incident begin a new period.
         const past: string = belongsToEarlierIncident(fault, cluster) ? ' aftermath' : ''
         const subjects = alike.flatMap(({ about }) => Object.values(about).flat())
         return `${[cause.rule, state, clients, isPlanned, hostsOf(alike).sort(), uniq(subjects).sort()]}${past}`
@@ -120,6 +125,7 @@ function listNeedless(periods: readonly HistoryPeriod[]): string[] {
     snapshots: period.snapshots.toSpliced(1, period.snapshots.length - 2),
   }))
   while (kept.length > 2 && isTooLarge(kept)) {
+    // Delete the repeats of a flapping cluster first, and then the oldest period.
     const chosen = listRepeats(kept, 'verdict')[0] ?? listRepeats(kept, 'state')[0] ?? kept[0]
     needless.push(...(chosen?.snapshots ?? []))
     kept = kept.filter(period => period !== chosen)

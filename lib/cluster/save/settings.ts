@@ -62,13 +62,14 @@ export async function loadJournals(
       hostPastSchema,
     )
     const stored: HostSettingsHistory | undefined = await file.load()
-    // If the settings are unchanged, a run only updates the time of the file, when the run ends.
+    // The sections of the last run are saved without a time, so that an unchanged file only needs a new modification time.
     const known = stored && markSeen(stored, Math.min(file.savedAt ?? began, last?.began ?? began, began))
     if (present.settings.hasSent(host)) {
       const { sections, ...past } = updateSettingsJournal(host, known, present)
       updated.set(file, { ...past, sections })
       hosts.push(past)
     } else if (known !== undefined)
+      // A silent director keeps its saved sections in the snapshot, so that it can still be compared. A real server does not.
       hosts.push(present.findDirector(host) ? known : { ...known, sections: undefined })
   }
   return {
@@ -79,7 +80,7 @@ export async function loadJournals(
   }
 }
 
-/** An agent does not know whether the responses that it sent within this time have arrived. */
+/** An agent does not know whether its responses have arrived. So the oldest one within this time is the base for the changes. */
 const lostAnswersMs: number = 3_600_000
 
 /**
@@ -101,11 +102,15 @@ export function addOwnPast(snapshot: Snapshot, sent: readonly string[]): Snapsho
   return { ...snapshot, past: { hosts: [past] } }
 }
 
+/** Sets `seen`, the time at which a snapshot has last had a section, for each section that lacks it. */
 function markSeen(past: HostSettingsHistory, seen: number): HostSettingsHistory {
   return { ...past, sections: past.sections?.map(section => ({ seen: Math.floor(seen), ...section })) }
 }
 
-/** Compares the current settings of a host with the saved ones, and appends the differences to its journal. */
+/**
+ * Compares the current settings of a host with the saved ones, and appends the differences to its journal. A change lies between
+ * `from` and `until`. The journal is complete after `since`, and for the sections in `later` after their own time.
+ */
 function updateSettingsJournal(
   host: string,
   known: HostSettingsHistory | undefined,
@@ -125,7 +130,7 @@ function updateSettingsJournal(
     const from: number = findNamed(old, difference.section)?.seen ?? until
     const loaded: number =
       (findNamed(present, difference.section)?.loaded ?? 0) - (findDirector(host)?.clock.ahead ?? 0)
-    // A log only shows whole seconds.
+    // The time of the last reload only counts if it lies between the two snapshots. A log only shows whole seconds.
     return {
       ...difference,
       from,
@@ -159,6 +164,7 @@ function updateSettingsJournal(
     ),
   )
   const journal: string | undefined = packChanges(kept)
+  // The time up to which changes are missing, because they were dropped, or because the journal is unreadable or too large.
   const lost: number = earlier && journal ? (all.at(-kept.length - 1)?.until ?? 0) : until
   return { host, since: Math.max(since, lost), later, journal, sections }
 }

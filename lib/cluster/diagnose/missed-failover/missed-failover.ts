@@ -9,7 +9,7 @@ import type { MissedFailover } from '../details.ts'
 import { findInstanceOfVip, findNoFailoverReason, findVipOwner, type VipOwner } from './reason.ts'
 
 /** For this many seconds after a change of role, a service that does not run has probably never started. */
-const afterChange = 3_600
+const maxSecondsAfterTakeover = 3_600
 /**
  * Returns why the VIP has not moved.
  * Returns undefined unless this fault is a failure on the one director that has a VIP, and the reason is known.
@@ -27,7 +27,7 @@ export function findMissedFailover(fault: Fault, cluster: Cluster): MissedFailov
   const problems = all.filter(
     ({ host, values, state }) => host === vipOwner.name && values.role === 'holder' && state !== 'UNKNOWN',
   )
-  // Otherwise the fault may lie before the director or behind it, where a failover does not help.
+  // Something must show that the fault is on the VIP owner. A failover does not help with one in front of it or behind it.
   if (problems.length === 0 && stuck?.host !== vipOwner.name && !isWorseThanStandby(vipOwner, service))
     return undefined
   const notify = problems.some(({ rule }) => rule === 'service-down')
@@ -47,6 +47,10 @@ export function findMissedFailover(fault: Fault, cluster: Cluster): MissedFailov
   )
 }
 
+/**
+ * Returns why the usual tracked script would not help: a local request would not meet the fault, or the service only runs on the
+ * MASTER.
+ */
 function findCaveat(
   problems: readonly Problem[],
   service: Service | undefined,
@@ -58,7 +62,10 @@ function findCaveat(
   return sockets.some(({ socket }) => socket === 'not started') ? 'started by notify' : undefined
 }
 
-/** Finds the notify script of the new MASTER that should have moved a floating address, but has not. */
+/**
+ * Finds the notify script of the new MASTER that should have moved a floating address, but has not.
+ * A script that only `starts` a unit moves no address.
+ */
 function findFailedAddressMove(
   { host, vips, variant }: Problem,
   cluster: Cluster,
@@ -75,6 +82,7 @@ function findFailedAddressMove(
     : undefined
 }
 
+/** True for a failed request to a service that the directors serve themselves. Only IPVS has a `scheduler`. */
 function isLocalOutage({ place, state, services = new Set() }: Problem): boolean {
   return (
     place === 'service' &&
@@ -93,8 +101,8 @@ function isWorseThanStandby({ name }: VipOwner, service: Service | undefined): b
 }
 
 /**
- * Returns the notify script that should have started the service.
- * A service that also runs on a standby does not wait for a change of role.
+ * Returns the notify script that should have started the service: keepalived has refused to run it (`refusal`), or has run it
+ * `seconds` ago. A service that also runs on a standby does not wait for it, unless the script `starts` a unit.
  */
 function findNotify(
   { instance }: VipOwner,
@@ -102,7 +110,7 @@ function findNotify(
   { directors }: Cluster,
 ): MissedFailover['notify'] {
   const { notify } = instance.standing
-  const { starts, refusal, seconds = afterChange } = notify ?? {}
+  const { starts, refusal, seconds = maxSecondsAfterTakeover } = notify ?? {}
   const runsElsewhere = directors.some(({ sockets }) =>
     sockets.some(
       ({ key, isHeld, socket }) =>
@@ -110,5 +118,7 @@ function findNotify(
     ),
   )
   if (notify === undefined || (runsElsewhere && starts === undefined)) return undefined
-  return refusal !== undefined || seconds < afterChange ? { ...notify, task: 'service' } : undefined
+  return refusal !== undefined || seconds < maxSecondsAfterTakeover
+    ? { ...notify, task: 'service' }
+    : undefined
 }

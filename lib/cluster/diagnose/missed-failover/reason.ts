@@ -21,6 +21,7 @@ export type NoFailoverReason =
   | UnnoticedReason
   | (FailoverObstacle & { readonly trackers: Trackers; readonly isForeseen?: true })
 
+/** An instance whose priority, preemption and trackers (`standing`) are known. */
 type InstanceWithElectionState = Instance & { readonly standing: InstanceElectionState }
 
 /** The director that has a VIP. */
@@ -74,7 +75,7 @@ export function findNoFailoverReason(vipOwner: VipOwner, cluster: Cluster): NoFa
     addMistake(each, vipOwner),
   )
   const watching = all.filter(mayTestService)
-  const having = (state: TrackerState['state']) => some(watching.filter(each => each.state === state))
+  const having = (state: TrackerState['state']) => toNonEmpty(watching.filter(each => each.state === state))
   const failing = having('fails')
   // Without a weight, the instance is just entering the FAULT state.
   if (failing?.some(({ weight }) => weight === 0)) return undefined
@@ -82,12 +83,14 @@ export function findNoFailoverReason(vipOwner: VipOwner, cluster: Cluster): NoFa
   const standbys = cluster.directors.filter(
     director =>
       director.name !== vipOwner.name &&
-      (!director.instances.or(undefined) || findRival(vipOwner.instance, director)),
+      (!director.instances.or(undefined) || findSameInstance(vipOwner.instance, director)),
   )
   if (failing !== undefined)
     return combineStandbyReasons(standbys.map(standby => explainStandby(vipOwner, standby, failing)))
   const stoppers = cluster.findDirector(vipOwner.name)?.stoppers
+  // A tracked script that stops keepalived moves the VIP whatever the priorities are.
   const mayStop: boolean = watching.some(({ name }) => (stoppers?.get(name) ?? 'no') !== 'no')
+  // What would keep the VIP here even if the trackers failed.
   const foreseen = mayStop
     ? undefined
     : combineStandbyReasons(standbys.map(standby => predictStandbyObstacle(vipOwner, standby, watching)))
@@ -97,14 +100,14 @@ export function findNoFailoverReason(vipOwner: VipOwner, cluster: Cluster): NoFa
   if (hanging !== undefined) return foreseen ?? { kind: 'hangs', trackers: hanging }
   const notRun = having('not run')
   if (notRun !== undefined) return { kind: 'not-run', trackers: notRun }
-  const ignored = some(all.filter(({ ignoredFor }) => ignoredFor !== undefined))
+  const ignored = toNonEmpty(all.filter(({ ignoredFor }) => ignoredFor !== undefined))
   const reason = ignored?.[0].ignoredFor
   if (ignored && reason)
     return { kind: 'tracker ignored', director: vipOwner.name, reason, trackers: ignored }
   const left = findMissingSyncGroup(vipOwner, cluster)
   if (left !== undefined) return left
   if (watching.length === 0) return explainUntracked(vipOwner)
-  const trackers = some(watching.filter(({ isReversed }) => !isReversed))
+  const trackers = toNonEmpty(watching.filter(({ isReversed }) => !isReversed))
   if (trackers === undefined) return undefined
   if (trackers.every(({ state }) => state === 'succeeds')) return { kind: 'succeeds', trackers }
   // After a failure without weight, the instance would not be MASTER.
@@ -113,7 +116,7 @@ export function findNoFailoverReason(vipOwner: VipOwner, cluster: Cluster): NoFa
     : foreseen
 }
 
-function some(trackers: readonly TrackerState[]): Trackers | undefined {
+function toNonEmpty(trackers: readonly TrackerState[]): Trackers | undefined {
   const [first, ...others] = trackers
   return first && [first, ...others]
 }
@@ -123,7 +126,8 @@ function mayTestService({ kind, ignoredFor }: TrackerState): boolean {
   return (kind === 'script' || kind === 'process' || kind === 'file') && ignoredFor === undefined
 }
 
-function findRival({ name, held: [vip] }: Instance, { instances }: Director): Instance | undefined {
+/** Returns the instance of another director that competes for the same VIP. */
+function findSameInstance({ name, held: [vip] }: Instance, { instances }: Director): Instance | undefined {
   return instances
     .or([])
     .find(instance => (vip === undefined ? instance.name === name : instance.notHeld.includes(vip)))
@@ -136,7 +140,7 @@ function explainStandby(
   trackers: Trackers,
 ): NoFailoverReason | undefined {
   const about = { director: standby.name, trackers }
-  const rival = findRival(vipOwner.instance, standby)
+  const rival = findSameInstance(vipOwner.instance, standby)
   if (rival === undefined) return standby.isUp.or(true) ? undefined : { kind: 'host down', ...about }
   if (rival.role === 'stopped') return { kind: 'stopped', ...about }
   const fails = ({ state, ignoredFor }: TrackerState) => state === 'fails' && ignoredFor === undefined
@@ -148,15 +152,15 @@ function explainStandby(
 }
 
 /**
- * Returns what would keep a healthy standby from taking over if all trackers failed.
- * If one of them can move the VIP, a small weight is only a preference.
+ * Returns what would keep a healthy standby from taking over if all trackers failed. Undefined if one of them can cause the FAULT
+ * state: that moves the VIP, so the small weights of the others are only preferences.
  */
 function predictStandbyObstacle(
   vipOwner: VipOwner,
   standby: Director,
   watching: readonly TrackerState[],
 ): NoFailoverReason | undefined {
-  const trackers = some(watching)
+  const trackers = toNonEmpty(watching)
   // The content of a file can cause the FAULT state.
   const mayFault = (each: TrackerState) => mayTestService(each) && (each.weight === 0 || each.kind === 'file')
   if (!trackers || vipOwner.members.some(({ standing }) => standing.trackers.some(mayFault))) return undefined
@@ -169,7 +173,7 @@ function predictStandbyObstacle(
 
 /**
  * Evaluates the election from the observed priorities, and returns why the standby does not take over.
- * Unlike the simulation, it needs no description of the directors.
+ * Unlike the simulation, it needs no description of the directors. `ofHolder` and `ofStandby` return the priority on each side.
  */
 function elect(
   { name: vipOwner, members }: VipOwner,
@@ -183,7 +187,7 @@ function elect(
 ): NoFailoverReason | undefined {
   const contests = members.flatMap(member => {
     const { name: instance, standing: own } = member
-    const rival = findRival(member, standby)?.standing
+    const rival = findSameInstance(member, standby)?.standing
     if (rival === undefined) return []
     return {
       instance,
@@ -201,7 +205,7 @@ function elect(
     const seconds = Math.max(...contests.map(({ rival }) => rival.preemptDelay ?? 0))
     return seconds > 0 ? { kind: 'preempt delay', director, seconds, trackers } : undefined
   }
-  const own = some(
+  const own = toNonEmpty(
     defeat.own.trackers.filter(tracker => mayTestService(tracker) && hasNamed(trackers, tracker.name)),
   )
   const failing = defeat.rival.trackers.filter(failsThere)
@@ -234,7 +238,7 @@ function explainUntracked({ instance, mistakes }: VipOwner): NoFailoverReason {
 
 /**
  * Combines the reasons of all standbys. There is none if one standby can take over.
- * Otherwise the reason of one that runs is the most useful.
+ * Otherwise the reason of a standby that is running is the most useful.
  */
 function combineStandbyReasons(
   reasons: readonly (NoFailoverReason | undefined)[],

@@ -1,4 +1,6 @@
-/** The registry of rule handlers: hooks that drop, reinterpret or reword the problems of one rule. A rule is in one table only. */
+/**
+ * The registry of rule handlers: hooks that drop, reinterpret or reword the problems of one rule. A rule is in one table only.
+ */
 
 import type { RuleId } from '#rules/findings.ts'
 import type { RuleHandler, RuleHandlers } from '../handlers.ts'

@@ -31,7 +31,7 @@ const isTrackerUp: Readonly<Record<TrackerState['state'], boolean | undefined>> 
 export function listClusterSamples(summary: Summary): ClusterSample[] {
   const { cluster } = summary
   const lasting: Cluster = withoutBriefFailures(cluster)
-  // A short burst stays in the logs for longer than an alert waits.
+  // The states for alerts omit brief failures: a short burst stays in the logs for longer than a Prometheus alert waits.
   const forAlerts: Summary = lasting === cluster ? summary : summarizeCluster(lasting)
   const samples = [
     ...listVerdictSamples(summary, forAlerts),
@@ -106,7 +106,7 @@ function listVrrpSamples(cluster: Cluster): ClusterSample[] {
       ),
     ]
   })
-  // A time that moves would look like a new failover in each run.
+  // Omit estimated times: they differ from run to run, and each would look like a new failover.
   const exact = listTakeovers(cluster).filter(({ isEstimate }) => !isEstimate)
   return [
     ...ofDirectors,
@@ -168,7 +168,7 @@ export function listIpvsSamples(cluster: Cluster): ClusterSample[] {
   ]
 }
 
-/** Limits the entries. A large cluster first loses those of its standbys, then those that are up. */
+/** Limits the number of series. A large cluster first loses the entries of its standbys, then the servers that are up. */
 function chooseEntries(all: readonly Entry[]): readonly Entry[] {
   if (all.length <= maxEntries) return all
   const active = all.filter(({ table }) => table.isActive)

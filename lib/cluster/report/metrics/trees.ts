@@ -37,14 +37,14 @@ export function listTreeSamples(cluster: Cluster): ClusterSample[] {
   const rates: RatesOfParts = indexRates(cluster)
   const all = services.flatMap(({ key, branches }) => branches.map(branch => ({ ...branch, service: key })))
   const pools: Pool[] = all.flatMap(each => each.pools)
-  const hasServers: boolean = sumBy(pools, ({ servers }) => servers.length) <= maxParts
+  const includesServers: boolean = sumBy(pools, ({ servers }) => servers.length) <= maxParts
   return all.flatMap(branch => {
     if (pools.length > maxParts && !branch.isActive) return []
     const labels: Labels = { host: branch.director, service: branch.service }
     return [
       ...listWebsiteSamples(branch, labels, unusedPools, rates),
       ...branch.pools.flatMap(pool =>
-        listPoolSamples(pool, { ...labels, pool: pool.name }, hasServers, rates),
+        listPoolSamples(pool, { ...labels, pool: pool.name }, includesServers, rates),
       ),
     ]
   })
@@ -57,7 +57,7 @@ function listWebsiteSamples(
   rates: RatesOfParts,
 ): ClusterSample[] {
   const states = new Map(pools.map(pool => [pool.name, hasServer(pool)]))
-  // A proxy may list one name twice.
+  // A proxy may list one name twice, but each series must be unique.
   return [...Map.groupBy(websites, ({ names: [name = ''] }) => name)].flatMap(([website, same]) => {
     const names: string[] = listPoolNames(same)
     const own: YesNoUnknown[] = names.flatMap(name =>
@@ -79,7 +79,7 @@ function listWebsiteSamples(
 function listPoolSamples(
   pool: Pool,
   labels: Labels,
-  hasServers: boolean,
+  includesServers: boolean,
   rates: RatesOfParts,
 ): ClusterSample[] {
   const state: YesNoUnknown = hasServer(pool)
@@ -89,8 +89,8 @@ function listPoolSamples(
     lvs_pool_servers_up: state === 'unknown' ? undefined : listServing(pool).filter(isUsable).length,
     lvs_pool_leaders: pool.needs === 'leader' && state !== 'unknown' ? listLeaders(pool).length : undefined,
   })
-  // A sorry server may have the address of a real server.
-  const servers = hasServers
+  // A sorry server may have the address of a real server. The first of the two gets the series.
+  const servers = includesServers
     ? uniqueBy(pool.servers.toReversed(), server => `${server.name} ${server.address}`)
     : []
   return [

@@ -1,6 +1,8 @@
 /**
- * Assigns new alarms to the main service and the numbered services (`--alarm`), so that each new problem causes one
- * notification. A key identifies one alarm across runs.
+ * Assigns new alarms to the main service and the numbered services (`--alarm`), so that each new problem causes one notification.
+ * A key identifies one alarm across runs, and "levels" map keys to states. Index 0 of each list is the main service.
+ * The state of the last run (`memory`) has the alarms that it has `seen`, those that each service has notified about (`told`),
+ * and the keys that have `ended` since the last notification about an end.
  */
 
 import type { State } from '@lvs/plugin'
@@ -55,10 +57,12 @@ export function assignAlarms(
   const seen = joinLevels([levels, toLevels(deferred, 'OK')])
   const now = { stamp: previous.stamp || (memory?.stamp ?? ''), seen, seenState, lost: followed.lost }
   const turns = Array<NumberedServiceAction>(alarmCount).fill('idle')
+  // The main service has not notified yet, so its own change of state will cover all alarms.
   if (!previous.isHard || states[0] === 'OK')
     return { ...now, state: seenState, told: [], ended: [], turns: turns.slice(1), over: [] }
 
   const before = memory?.seen ?? new Map<string, State>()
+  // An alarm only improves once two runs agree, so each key keeps its worse level of both.
   const lasting = joinLevels([before, levels])
   const notified = keepWorse(followed.told.map(each => lowerImprovedAlarms(each, lasting, isHidden)))
   const all = joinLevels(notified)
@@ -68,20 +72,21 @@ export function assignAlarms(
   const numbered = [...notified.keys()].slice(1)
   const isBusy = (at: number) => notified[at]?.size !== 0
   const hasNotified = (at: number) => states[at] !== 'OK'
+  // Hands the alarms of a numbered service over to the main one.
   const release = (at: number, turn: NumberedServiceAction) => {
     notified[0] = joinLevels([notified[0], notified[at]])
     notified[at] = new Map()
     turns[at] = turn
   }
   for (const at of numbered) turns[at] = isBusy(at) ? 'alarm' : known[at]?.size ? 'ended' : 'idle'
-  // The main service stays in alarm while anything fails, so a numbered one reports the end of the first outage.
+  // If the alarms of the main service have ended, it takes over those of a numbered one, whose recovery reports that end.
   const successor = numbered.findLast(at => isBusy(at) && hasNotified(at))
   if (!isBusy(0) && ended.length > 0 && successor !== undefined) release(successor, 'ended')
 
-  // Each change between two non-OK states notifies again.
+  // Each change between two non-OK states notifies again, so it waits for a second run, unless it is to CRITICAL.
   const isCertain = seenState === 'CRITICAL' || seenState === memory?.seenState
   const state = isCertain ? seenState : (memory?.state ?? seenState)
-  // If the state changes, the next run knows whether the main service has notified about the new alarms with it.
+  // While the state of the main service changes, no alarm is new: the next run knows whether that change has notified.
   const isNew = (key: string, level: State | undefined) =>
     state === memory?.state && rankLevel(level) > rankLevel(all.get(key))
   // If only a deferred fault remains, a numbered service must notify about it before it can report the end of the others.
@@ -97,7 +102,7 @@ export function assignAlarms(
     turns[free] = 'alarm'
   } else if (news.size > 0 && numbered.every(at => isBusy(at) && hasNotified(at))) release(1, 'moved')
 
-  // The notification about a remaining fault is enough: it does not name the faults that have ended.
+  // `over` is reported in this run, and `open` later. A leftover fault notifies anyway, so the ended ones need no report then.
   const [over, open] = turns.includes('ended') ? [ended, []] : [[], followed.hasLeftover ? [] : ended]
   const isChanging = seen.size !== before.size || [...seen].some(([key, level]) => before.get(key) !== level)
   return {
@@ -111,7 +116,11 @@ export function assignAlarms(
   }
 }
 
-/** Returns the alarms that each service has notified about. Without saved state, every alarm is new. */
+/**
+ * Returns the alarms that each service has notified about. Without saved state, every alarm is new.
+ * `stamp` changes with each notification of the main service, which then has covered all alarms of the last run.
+ * A suffix such as `/CRITICAL` means that some user did not get a notification with that state.
+ */
 export function listNotified({ memory, stamp, isHard, states }: PreviousResults): AlarmLevels[] {
   const notified = Array.from({ length: alarmCount }, (_, at): AlarmLevels => memory?.told[at] ?? new Map())
   if (memory === undefined || !isHard || states[0] === 'OK') return notified
@@ -160,8 +169,9 @@ interface SharedCauseTracking {
 }
 
 /**
- * Tracks the pools of a shared cause, which fail and recover one by one.
- * That sends no notification, but a fault that remains after the repair does. `before` is the result of the last run.
+ * Tracks the pools of a shared cause, which fail and recover one by one. That sends no notification, but a fault that remains
+ * after the repair does. `before` is the result of the last run. For each key, `began` is when it was first seen, `part` names
+ * its shared cause, and `left` is since when it has outlasted that cause.
  */
 function followSharedCauses(
   alarms: LevelsByCause,
@@ -195,7 +205,7 @@ function followSharedCauses(
   let told: AlarmLevels[] = [...notified]
   let hasLeftover: boolean = false
   for (const { fault, levels } of faults) {
-    // The websites of a service share its key.
+    // Skip the keys that several faults have, as the websites of one service do.
     const keys: string[] = [...levels.keys()].filter(key => owners.get(key)?.length === 1)
     const traces = keys.map(key => (lost.get(key)?.left === undefined ? undefined : known.get(key)))
     if (isLeftover(fault, traces, now)) {

@@ -1,4 +1,4 @@
-/** The causes about which the pager notifies, each with the levels of its keys. */
+/** The causes that a notification can be about. Each has "levels": its alarm keys, each with a state. */
 
 import { orderBy } from '@lvs/host/data'
 import { aboutAll, type ProblemSubjects } from '@lvs/host/findings'
@@ -17,6 +17,7 @@ export type Cause = Fault | Concern<string, KnownValues | ConcernValues>
 /** The levels of each cause. The cause is undefined if the check cannot decide, although nothing has failed. */
 export type LevelsByCause = ReadonlyMap<Cause | undefined, AlarmLevels>
 
+/** The parts of an explanation that a notification uses. */
 export type CauseWords = Pick<FaultExplanation, 'reason' | 'background' | 'steps' | 'details'>
 
 export function isFault(cause: Cause | undefined): cause is Fault {
@@ -36,6 +37,7 @@ export function identifyCause(
   }
 }
 
+/** Returns the text and the steps of a cause. Without a cause, it says why the check cannot tell whether clients are served. */
 export function explainCause(cause: Cause | undefined, { cluster, explain }: Summary): CauseWords {
   if (isFault(cause)) return explain(cause)
   const doubt: string = cluster.isOneHost

@@ -1,6 +1,7 @@
 /**
- * Computes the alarms of the service Clients (`--about`) from the faults of a cluster.
- * Also defines the result type that the redundancy service shares.
+ * Computes the alarms of the service Clients (`--about clients`) from the faults of a cluster, and defines the result type that
+ * the redundancy service shares. An alarm is a key with a state, and a new or worse key notifies.
+ * The key is that of a service or a VIP, perhaps with a suffix: `TCP 192.0.2.10:80 for part shop.example.com`.
  */
 
 import type { NonEmpty } from '@lvs/host/data'
@@ -44,6 +45,7 @@ export interface AlarmReport extends CurrentAlarms {
   describeEnd(keys: readonly string[], who: string): string
 }
 
+/** The key of an UNKNOWN that concerns all services. */
 const wholeCluster = 'cluster'
 /**
  * The suffix of a second alarm key of a service.
@@ -123,6 +125,7 @@ export function listClientAlarms({ cluster, causes, planned, explain }: Summary)
   const fault = causes.find(({ state }) => state === 'UNKNOWN')
   const doubt: AlarmLevels = toLevels([wholeCluster], 'UNKNOWN')
   const { ways: paths } = followClients(cluster)
+  // A path without a service and a VIP stands for those that no director has described.
   if (paths.some(({ service, vip }) => !service && !vip))
     return new Map([[reportUndescribed(fault, explain), doubt]])
   return new Map(hasClientEvidence(paths, cluster) ? [] : [[fault, doubt]])
@@ -131,7 +134,7 @@ export function listClientAlarms({ cluster, causes, planned, explain }: Summary)
 function levelsOfImpact({ target, state, part, problem, isSeen }: ClientImpact): AlarmLevels {
   const key: string = keyOfTarget(target)
   const { clients, values } = problem
-  // Some clients accept any certificate.
+  // A bad certificate is no total outage, because some clients accept any. `isSeen`: a request through the VIP has shown it.
   const isTotal: boolean =
     isSeen && clients === 'all fail' && !hasTrait(values.reason, 'certificate') && !isOfWebsite(problem)
   const parts = part?.websites ?? part?.pools?.map(name => `the pool ${name}`) ?? []
@@ -186,6 +189,7 @@ export function listUnproven(cluster: Cluster): ClientTarget[] {
   return paths.flatMap(path => (findEnd(path) === undefined ? [] : (path.service ?? path.vip ?? [])))
 }
 
+/** Returns the text with which a numbered service recovers, because the main service takes over its alarm. */
 export function describeMove(who: string): string {
   return `Still open, the main service keeps this alarm: ${who}`
 }

@@ -32,11 +32,11 @@ export function fitNotification(lines: readonly OutputLine[]): string[] {
   const kept: OutputLine[] = fitLines(lines, maxBodyLines)
   const [first, second, step] = kept
   if (first === undefined || second === undefined || step?.kind !== 'step') return listTexts(kept)
-  // The step may speak of "this change", but a sentence that continues the first line cannot move.
+  // Move a change before the step, which may speak of "this change". A sentence that continues the first line cannot move.
   const isSwapped: boolean =
     second.kind === 'change' && first.kind !== 'change' && !isContinuation(first.text)
   const [before, after] = isSwapped ? [second, first] : [first, second]
-  // Below the step, "As a result" would seem to follow from it.
+  // Below the step, "As a result" would seem to follow from it. So an effect gets its standalone wording, or is dropped.
   if (after.kind !== 'effect') return listTexts([before, step, after])
   const moved: OutputLine[] = makeLines(
     'evidence',
@@ -73,7 +73,7 @@ function joinRobustly(words: string, command?: string): string | undefined {
   // Without quotes in any part, these characters can only separate commands.
   const commands: string[] = command?.split(/; | && /) ?? []
   const step: string = removeFragile(words) + numberCommands(commands)
-  // Words may contain a line to write, but their apostrophes and semicolons do not matter.
+  // The words may contain a line to write into a file, so they must arrive unchanged too, except for `'` and `;`.
   const isRobust: boolean = ![words.replace(/[';]/g, ''), ...commands].some(each => fragile.test(each))
   return isRobust && commands.length <= maxCommands && step.length <= maxStepLength ? step : undefined
 }

@@ -11,7 +11,10 @@ import type { AlarmTopic, Occurrence } from '#wire/occurrences.ts'
 import { identifyVisit, makeBadTest } from '#wire/website-answers.ts'
 import type { WebsiteAnswer, WebsiteRequest } from '#wire/websites.ts'
 
-/** Adds the line for the next node. A run without a snapshot repeats the last line. */
+/**
+ * Adds the line for the next node to a result. `term` is when this node has taken the service over.
+ * A run without a snapshot lacks it, and repeats the last line.
+ */
 export function handOver(finding: Finding, cluster: Cluster, { about, handover }: ClusterOptions): Finding {
   if (!handover || about === undefined) return finding
   const { terms, observer, occurrences, websites, usedPools = [], ended } = cluster
@@ -29,8 +32,8 @@ export function handOver(finding: Finding, cluster: Cluster, { about, handover }
 }
 
 /**
- * True if the service for this question must hand over an occurrence.
- * The two questions run on different nodes, so each carries only its own occurrences, and never replaces those of the other.
+ * True if the service for this value of --about must hand over an occurrence (a saved record of what runs have seen).
+ * Clients and Redundancy may run on different nodes, so each carries only its own, and never replaces those of the other.
  */
 function isNeeded({ kind, alarms, after }: Occurrence, about: AlarmTopic): boolean {
   switch (kind) {
@@ -46,6 +49,7 @@ function isNeeded({ kind, alarms, after }: Occurrence, about: AlarmTopic): boole
     case 'replica':
       return about === 'redundancy'
     case 'source':
+      // Clients needs the sources on which an alarm is based, and Redundancy those that have begun to fail.
       return (about === 'clients' ? alarms : after) !== undefined
     case 'problem':
       // This kind belongs to the changes of the settings, which stay on their node.

@@ -16,11 +16,12 @@ import { addHandover } from '#wire/handover.ts'
 import { beginSentence } from '../sentences/first-line.ts'
 import { sanitizeForNotification } from './format.ts'
 
+/** Returns the saved alarm state of the last output, or the `receipt` that refers to its file, so that the next run gets it. */
 function repeatMemory({ receipt, memory }: PreviousResults): string | undefined {
   return receipt ?? (memory && writeMemory(memory))
 }
 
-/** Returns a result with which the main service keeps the state about which it has notified. */
+/** Returns a result with which the main service keeps the state about which it has notified. Only a HARD state has notified. */
 export function holdState(previous: PreviousResults, reason: string): Finding {
   const [last = 'OK'] = previous.isHard ? previous.states : []
   const finding: Finding = state(
@@ -31,9 +32,9 @@ export function holdState(previous: PreviousResults, reason: string): Finding {
 }
 
 /**
- * Keeps the alarm if clients are affected by a failure that is too new for a PROBLEM. That still forbids a RECOVERY.
- * So do the regular clients of a service, if none has been seen since its outage, or since the pause of an UNKNOWN.
- * `status` is the command that shows it.
+ * Returns a result that prevents a RECOVERY, or undefined if the service may recover. The alarm stays while clients have failures
+ * that are too new for a PROBLEM (`brief`). It also stays while the regular clients of a service have not been seen since its
+ * outage, or since the pause of an UNKNOWN. `status` is the command that shows the cluster.
  */
 export function holdAlarm(
   previous: PreviousResults,
@@ -56,7 +57,10 @@ export function holdAlarm(
   return { ...state(last, sanitizeForNotification(text), { actions }), memory: repeatMemory(previous) }
 }
 
-/** Returns the result for an overloaded monitoring host. `finding` reports that the overload has left no result. */
+/**
+ * Returns the result for an overloaded monitoring host. Only Clients reports the overload (`finding`).
+ * Redundancy and the numbered services (`alarm`) keep their states.
+ */
 export function judgeOverload(
   finding: Finding,
   { previous, about, alarm, handover }: ClusterOptions,

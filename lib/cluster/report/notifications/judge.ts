@@ -1,4 +1,8 @@
-/** Writes the results of the monitoring services that notify (`--about`), and of their numbered services. */
+/**
+ * Writes the results of the monitoring services that notify: Clients and Redundancy (`--about`). Each has a main service, which
+ * also writes the results of its numbered services. These notify about further problems while the main one is in alarm.
+ * `previous` has the last results from the monitoring system, and `memory` is the state that one run passes to the next.
+ */
 
 import type { NonEmpty } from '@lvs/host/data'
 import { type Action, inspect } from '@lvs/host/findings'
@@ -44,7 +48,7 @@ import { explainUnknownRedundancy, reportRedundancyAlarms } from './redundancy.t
 
 const maxListed = 10
 
-/** An answer of the pager, with the command that shows all its details. */
+/** The alarms of one service, with what is needed to write them. `status` is the command that shows all details. */
 interface AlarmContext extends AlarmReport {
   readonly status: string
   readonly summary: Summary
@@ -56,8 +60,9 @@ interface AlarmContext extends AlarmReport {
 export function judgeQuestion(summary: Summary, options: ClusterOptions): Finding {
   const { about, previous: given } = options
   const { cluster } = summary
-  const blindness: string | undefined = about === 'redundancy' ? explainUnknownRedundancy(summary) : undefined
-  if (given !== undefined && blindness !== undefined) return holdState(given, blindness)
+  const whyUnknown: string | undefined =
+    about === 'redundancy' ? explainUnknownRedundancy(summary) : undefined
+  if (given !== undefined && whyUnknown !== undefined) return holdState(given, whyUnknown)
   const notified = joinLevels(given === undefined ? [] : listNotified(given))
   const found = about === 'clients' ? reportClientAlarms(summary) : reportRedundancyAlarms(summary, notified)
   const status = writeCommandLine('status', nameCluster(options))
@@ -65,30 +70,35 @@ export function judgeQuestion(summary: Summary, options: ClusterOptions): Findin
   const kept: Finding | undefined = mayRecover && given ? holdAlarm(given, cluster, status) : undefined
   if (kept !== undefined) return kept
   const tracking = trackState(cluster, options)
+  // After a loss of the state directory, no alarm may end until a run proves the recovery.
   const isLost: boolean = tracking.lostAt !== undefined && !provesRecovery(found, cluster, options)
   const answer: AlarmReport = isLost ? addStateLoss(found, cluster, status) : found
-  const writer: AlarmContext = { ...answer, status, summary, isNotification: isBrief(options) }
-  if (answer.alarms.size === 0) return reportCalm(writer, about === 'clients')
-  const finding: Finding = reportAlarms(answer.alarms, notified, writer)
+  const context: AlarmContext = { ...answer, status, summary, isNotification: isBrief(options) }
+  if (answer.alarms.size === 0) return reportCalm(context, about === 'clients')
+  const finding: Finding = reportAlarms(answer.alarms, notified, context)
   if (given === undefined) return finding
   const previous: PreviousResults = replaceLostMemory(given, answer)
-  const news = assignAlarms(answer, previous, cluster.ended)
-  const memory = writeMemory({ ...news, tracking, notices: writeNotices(news, previous, writer) })
-  return { ...finding, state: news.state, memory }
+  const assignment = assignAlarms(answer, previous, cluster.ended)
+  const memory = writeMemory({
+    ...assignment,
+    tracking,
+    notices: writeNotices(assignment, previous, context),
+  })
+  return { ...finding, state: assignment.state, memory }
 }
 
 /** Reports that there is no alarm. The first line mentions no failures of clients, which would contradict the state OK. */
-function reportCalm(writer: AlarmContext, isAboutClients: boolean): Finding {
-  const { cluster, basis } = writer.summary
-  const [who] = writer.describeWho(new Map())
+function reportCalm(context: AlarmContext, isAboutClients: boolean): Finding {
+  const { cluster, basis } = context.summary
+  const [who] = context.describeWho(new Map())
   const brief: string | undefined = describePendingImpact(cluster)
   const pending: string[] = isAboutClients ? [noLastingFault] : []
   const start: string[] = brief === undefined && who.state === 'OK' ? [who.text] : pending
   const evidence: string[] =
     isAboutClients && basis.length > 0 ? describeTrafficEvidence(cluster, claimsOwnRequests(cluster)) : []
-  return state('OK', [...start, writer.allClear].map(sanitizeForNotification).join('. '), {
+  return state('OK', [...start, context.allClear].map(sanitizeForNotification).join('. '), {
     explanation: [...(brief === undefined ? [] : [brief]), ...evidence].map(sanitizeForNotification),
-    children: listFaultsWithoutAlarm(writer).map(each => state('OK', sanitizeForNotification(each))),
+    children: listFaultsWithoutAlarm(context).map(each => state('OK', sanitizeForNotification(each))),
   })
 }
 
@@ -100,32 +110,35 @@ function listFaultsWithoutAlarm({ summary, held = [], traces = [], isNotificatio
   ]
 }
 
-/** Writes the results of the numbered services, which hold until the next run of the main one. */
+/**
+ * Writes the results of the numbered services, which they repeat until the next run of the main one.
+ * `turns` says what each must do. In `states` and `told`, index 0 is the main service.
+ */
 function writeNotices(
   { turns, told: notified, over }: AlarmAssignment,
   { memory, states }: PreviousResults,
-  writer: AlarmContext,
+  context: AlarmContext,
 ): (Notice | undefined)[] {
   const writeAbout = (alarms: LevelsByCause, begin?: (who: string) => string): Omit<Notice, 'state'> => {
-    const { text, explanation } = reportAlarms(alarms, new Map(), { ...writer, isNotification: true }, begin)
+    const { text, explanation } = reportAlarms(alarms, new Map(), { ...context, isNotification: true }, begin)
     return { text: formatPhrase(text), lines: explanation }
   }
   const recover = (begin: (who: string) => string): Notice => ({
     state: 'OK',
-    ...writeAbout(writer.alarms, begin),
+    ...writeAbout(context.alarms, begin),
   })
   return turns.map((turn, at) => {
     const last = memory?.notices[at]
     const isShown = states[at + 1] !== 'OK'
     const own = notified[at + 1] ?? new Map()
-    const alarms = selectKeys(writer.alarms, own)
-    if (turn === 'ended') return recover(who => writer.describeEnd(over, who))
+    const alarms = selectKeys(context.alarms, own)
+    if (turn === 'ended') return recover(who => context.describeEnd(over, who))
     if (turn === 'moved') return recover(describeMove)
-    // The numbered service must not miss the text of its recovery.
+    // Keep the last result until the numbered service has picked up its recovery.
     if (turn === 'idle') return isShown ? last : undefined
     if (last === undefined || last.state === 'OK')
-      return { state: writer.stateOf(own), ...writeAbout(alarms) }
-    // Another state would notify again, and another text must wait until the first one is sent.
+      return { state: context.stateOf(own), ...writeAbout(alarms) }
+    // Keep the state, because another one would notify again. Only update the text once the first one has been sent.
     return isShown && alarms.size > 0 ? { ...last, ...writeAbout(alarms) } : last
   })
 }
@@ -134,16 +147,16 @@ function writeNotices(
 function reportAlarms(
   alarms: LevelsByCause,
   notified: AlarmLevels,
-  writer: AlarmContext,
+  context: AlarmContext,
   begin = (who: string) => who,
 ): Finding {
   const ranked = [...rankByLevel(alarms, notified)]
   const first: LevelsByCause = new Map(ranked.slice(0, 1))
   const others = ranked.slice(1)
   const [cause] = first.keys()
-  const [who, ...more] = writer.describeWho(first, notified)
+  const [who, ...more] = context.describeWho(first, notified)
   const impacts: ClientImpact[] = listImpacts(first)
-  const words: CauseWords = focus(cause, impacts, writer.summary)
+  const words: CauseWords = explainForImpacts(cause, impacts, context.summary)
   const listAffected = (some: readonly ClientImpact[]) => new Set(some.map(({ target }) => target))
   const affected = [...listAffected(listImpacts(others, notified)).difference(listAffected(impacts))]
   const hosts: string[] = [...listHosts(others).difference(listHosts(first))]
@@ -152,38 +165,38 @@ function reportAlarms(
   const ends: string[] =
     others.length === 0 ? [] : [which, ''].map(each => ` (and ${count(others.length, 'more fault')}${each})`)
   const reportOther = ([other, levels]: [Cause | undefined, AlarmLevels]): Finding => {
-    const [whoElse] = writer.describeWho(new Map([[other, levels]]), notified)
-    const own: CauseWords = explainCause(other, writer.summary)
-    const [why] = writeReason(other, own, writer)
+    const [whoElse] = context.describeWho(new Map([[other, levels]]), notified)
+    const own: CauseWords = explainCause(other, context.summary)
+    const [why] = writeReason(other, own, context)
     const text = [...(whoElse.text === who.text ? [] : [whoElse.text]), why]
       .map(sanitizeForNotification)
       .join('. ')
     const isNew = ({ label, text }: NextStep): boolean =>
       label !== words.steps[0]?.label || text !== words.steps[0].text
-    const steps: NextStep[] = listOwnSteps(own, writer).filter(isNew)
-    const finding: Finding = report(other, writer.stateOf(levels), text)
-    if (!writer.isNotification) return { ...finding, actions: listHints(steps.slice(0, 1), writer) }
-    return { ...finding, explanation: listTexts(writeStepLines(steps, writer.status).slice(0, 1)) }
+    const steps: NextStep[] = listOwnSteps(own, context).filter(isNew)
+    const finding: Finding = report(other, context.stateOf(levels), text)
+    if (!context.isNotification) return { ...finding, actions: listHints(steps.slice(0, 1), context) }
+    return { ...finding, explanation: listTexts(writeStepLines(steps, context.status).slice(0, 1)) }
   }
   const starts: string[] = [who.text, who.brief].flatMap(each => (each === undefined ? [] : begin(each)))
-  const reason: NonEmpty<string> = writeReason(cause, words, writer)
+  const reason: NonEmpty<string> = writeReason(cause, words, context)
   const { line, rest } = writeFirstLine(starts, reason, ends)
-  const steps: readonly NextStep[] = cause === undefined ? [] : listOwnSteps(words, writer)
-  const stepLines: OutputLine[] = writeStepLines(steps, writer.status)
+  const steps: readonly NextStep[] = cause === undefined ? [] : listOwnSteps(words, context)
+  const stepLines: OutputLine[] = writeStepLines(steps, context.status)
   const step: string | undefined = stepLines[0]?.text
-  // The default notification of Nagios has only the first line.
+  // Put the step into the first line if it fits, because the default notification of Nagios has only that line.
   const whole: string | undefined = step && `${sanitizeForNotification(line)}. ${upperFirst(step)}`
   const needsNextLine: boolean = isContinuation(rest[0])
   const hasStep: boolean = whole !== undefined && whole.length <= usualFreeLength && !needsNextLine
   const head: Finding = report(
     cause,
-    writer.stateOf(listLevels(alarms)),
+    context.stateOf(listLevels(alarms)),
     (hasStep && whole) || sanitizeForNotification(line),
   )
   const comparison: string | undefined = isFault(cause) ? cause.cause.values.comparison : undefined
   const facts: OutputLine[] = [...makeCauseLines(rest, comparison), ...words.background]
   const children: Finding[] = others.slice(0, maxListed).map(reportOther)
-  if (writer.isNotification) {
+  if (context.isNotification) {
     const protect = (line: OutputLine): OutputLine => ({ ...line, text: sanitizeForNotification(line.text) })
     const lines: OutputLine[] = [
       ...[
@@ -194,22 +207,22 @@ function reportAlarms(
         ),
       ].map(protect),
       ...stepLines.slice(hasStep ? 1 : 0),
-      ...makeLines('planned', listFaultsWithoutAlarm(writer)).map(protect),
+      ...makeLines('planned', listFaultsWithoutAlarm(context)).map(protect),
     ]
-    // These remarks only help somebody who already searches, and `status` shows them.
+    // Remarks only help somebody who is already searching, and `status` shows them.
     return { ...head, explanation: fitNotification(lines.filter(({ kind }) => kind !== 'remark')), children }
   }
   return {
     ...head,
     explanation: listTexts(facts).map(sanitizeForNotification),
-    actions: listHints(steps.slice(hasStep ? 1 : 0), writer),
+    actions: listHints(steps.slice(hasStep ? 1 : 0), context),
     details: line.toLowerCase().includes(reason[0].toLowerCase())
       ? []
       : [sanitizeForNotification(`the checks report: ${reason[0]}`)],
     children: [
       ...more.map(sentence => state(sentence.state, sanitizeForNotification(sentence.text))),
       ...children,
-      ...listFaultsWithoutAlarm(writer).map(each => state('OK', sanitizeForNotification(each))),
+      ...listFaultsWithoutAlarm(context).map(each => state('OK', sanitizeForNotification(each))),
     ],
   }
 }
@@ -223,10 +236,14 @@ function listHosts(alarms: Iterable<readonly [Cause | undefined, AlarmLevels]>):
 }
 
 /**
- * Returns the text for the cause of these failures.
- * If only connections show it, the text must not name those of an older outage.
+ * Returns the text for the cause of these impacts. If the fault consists of failed connections to several services, the text only
+ * names those of these impacts, and not those of an older outage.
  */
-function focus(cause: Cause | undefined, impacts: readonly ClientImpact[], summary: Summary): CauseWords {
+function explainForImpacts(
+  cause: Cause | undefined,
+  impacts: readonly ClientImpact[],
+  summary: Summary,
+): CauseWords {
   const whole: CauseWords = explainCause(cause, summary)
   if (!isFault(cause) || cause.shared) return whole
   const shown = new Set(impacts.map(({ problem }) => problem))
@@ -244,10 +261,10 @@ function report(cause: Cause | undefined, level: State, text: string): Finding {
 function writeReason(
   cause: Cause | undefined,
   { reason }: CauseWords,
-  writer: AlarmContext,
+  context: AlarmContext,
 ): NonEmpty<string> {
   const [whole, ...shorter] = reason
-  const start: string = cause && writer.isUnrelated?.(cause) ? 'Another fault: ' : ''
+  const start: string = cause && context.isUnrelated?.(cause) ? 'Another fault: ' : ''
   return [start + whole, ...shorter.map(each => start + each)]
 }
 

@@ -15,15 +15,20 @@ import type { ClientSentence } from '../sentences/clients.ts'
 import type { Cause } from './causes.ts'
 import type { AlarmReport } from './client-alarms.ts'
 
+/** The alarm key of the lost state. The part of a key before the tab is its host, and this one has none. */
 const lossKey: string = '\tstate lost'
 const loss: AlarmLevels = toLevels([lossKey], 'UNKNOWN')
 
-/** True if the last result refers to a file that the state directory lacks. */
+/** True if the last output refers (by its `receipt`) to a file with the alarm state that the state directory lacks. */
 function lacksMemory({ receipt, memory }: PreviousResults): boolean {
   return receipt !== undefined && memory === undefined
 }
 
-/** Notices whether the open alarm of a service has lost its saved state. With --handover, the output carries that state. */
+/**
+ * Notices whether the open alarm of a service has lost its saved state. `lostAt` is set from then until --confirm-repair.
+ * `since` is when the present state file began, so a value after `trustedUntil` means that it was replaced.
+ * With --handover, the output carries the state, so nothing is tracked.
+ */
 export function trackState(
   { savedState, ended }: Cluster,
   { previous, about, handover }: ClusterOptions,
@@ -31,7 +36,7 @@ export function trackState(
   if (previous === undefined || handover) return {}
   const { trustedUntil, lostAt } = previous.memory?.tracking ?? {}
   const { since = 0, confirmed = 0, refusal } = savedState ?? {}
-  // A refused write is an alarm of the redundancy service, so it cannot make that service OK.
+  // A refused write only counts for Clients. Redundancy has an alarm of its own for it.
   const isBroken: boolean = refusal ? about === 'clients' : since > (trustedUntil ?? since)
   // The clock may have been set back since the loss.
   const earlier: number | undefined = lostAt && lostAt > confirmed ? Math.min(lostAt, ended) : undefined
@@ -82,8 +87,9 @@ export function addStateLoss(answer: AlarmReport, { savedState }: Cluster, statu
 }
 
 /**
- * Replaces a lost record of the notifications. The main service keeps the present alarms, the second one reports the loss,
- * and the third one keeps its state. So none of them recovers, and none repeats an alarm.
+ * Replaces a lost record of the notifications.
+ * The main service keeps the present alarms, the second one reports the loss, and the third one keeps its state.
+ * So none of them recovers, and none repeats an alarm. `told` lists the alarms that each of the three has notified about.
  */
 export function replaceLostMemory(previous: PreviousResults, { levels }: AlarmReport): PreviousResults {
   if (!lacksMemory(previous)) return previous

@@ -17,7 +17,10 @@ export const noFurtherAlarm: string = 'No further alarm: the main service has no
 /** The output when the alarm has ended. A numbered service has no evidence of its own, so it claims nothing about clients. */
 const recovery: string = 'This alarm has ended, and the main service has none'
 
-/** Returns the result that the main service has saved for the service with this number. It needs no model of the cluster. */
+/**
+ * Returns the result that the main service has saved for the service with this number. It needs no model of the cluster.
+ * The main service is number 1, so `states` begins with it, and `notices` with number 2.
+ */
 export function judgeNumbered(number: number, { states, isHard, memory, receipt }: PreviousResults): Finding {
   const notice = memory?.notices[number - 2]
   if (notice !== undefined)
@@ -26,7 +29,7 @@ export function judgeNumbered(number: number, { states, isHard, memory, receipt 
     })
   const isOk: boolean = states[number - 1] === 'OK'
   if (states[0] === 'OK') return state('OK', isOk ? noFurtherAlarm : recovery)
-  // One notification about the missing file is enough, so only the first numbered service changes its state.
+  // The last output refers to a state file that is missing. One notification is enough, so only number 2 changes its state.
   if (memory === undefined && receipt !== undefined && isHard)
     return state(
       number === 2 ? 'UNKNOWN' : (states[number - 1] ?? 'OK'),

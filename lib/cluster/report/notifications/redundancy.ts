@@ -1,4 +1,7 @@
-/** Computes the alarms of the redundancy service: the faults that do not affect clients yet, and the failover risks. */
+/**
+ * Computes the alarms of the redundancy service: the faults that do not affect clients yet, and the failover risks.
+ * An alarm is a key with a state, and a new key notifies. A key is a host, a tab, and what is wrong there.
+ */
 
 import { describeAge } from '@lvs/host/data'
 import { type Action, inspect } from '@lvs/host/findings'
@@ -38,17 +41,18 @@ export function reportRedundancyAlarms(summary: Summary, notified: AlarmLevels):
   const { cluster, causes, outlook, explain } = summary
   const { planned, failure, findDirector } = cluster
   const ofClients = listClientAlarms(summary)
-  const named = new Set<Cause>(causes.filter(({ impacts }) => impacts.length > 0))
+  const withImpact = new Set<Cause>(causes.filter(({ impacts }) => impacts.length > 0))
   const lacksTakeover = causes.some(
-    cause => named.has(cause) && cause.alike.some(({ rule }) => rule === 'no-takeover'),
+    cause => withImpact.has(cause) && cause.alike.some(({ rule }) => rule === 'no-takeover'),
   )
-  const isFelt = (fault: Fault) => {
+  // True if the service Clients reports this fault. It opens no alarm here, but an open one continues.
+  const isLeftToClients = (fault: Fault) => {
     const { cause } = fault
     const director = cause.place === 'director' ? findDirector(cause.host) : undefined
     const isAbsent = director !== undefined && !(director.isUp.or(true) && director.keepalived.or(true))
-    // A cause that is only suspected may be a fault of its own. But a tracked script watches the service, and a director
-    // may be absent during its downtime.
-    if (named.has(fault))
+    // A cause that is only suspected may be a fault of its own, so it alarms here too. The exceptions are a tracked script,
+    // which watches the service, and a director that is absent during its downtime.
+    if (withImpact.has(fault))
       return (
         !fault.isUnproven ||
         cause.shows === 'tracker' ||
@@ -56,23 +60,24 @@ export function reportRedundancyAlarms(summary: Summary, notified: AlarmLevels):
       )
     if (isDoubt(cause)) return failure === undefined
     if (isBehindOutage(fault, causes)) return true
-    // This is why the VIP stays with a dead service.
+    // An absent standby is why the VIP stays with a dead service, so it belongs to that outage.
     return lacksTakeover && isAbsent && hasTrait(cause.rule, 'absence')
   }
-  const felt = new Set(causes.filter(isFelt))
+  const leftToClients = new Set(causes.filter(isLeftToClients))
+  // Log lines of an earlier incident do not notify again.
   const traces = new Set(
     causes.filter(cause => cluster.isForNotification && belongsToEarlierIncident(cause, cluster)),
   )
   const waiting = new Set(
     causes.filter(
-      cause => cluster.isForNotification && !felt.has(cause) && mayWait(cause, cluster, notified),
+      cause => cluster.isForNotification && !leftToClients.has(cause) && mayWait(cause, cluster, notified),
     ),
   )
   const levelsOf = (fault: Fault): AlarmLevels =>
     joinLevels(
-      listFaults(fault).map(problem =>
+      listKeyedProblems(fault).map(problem =>
         listFaultKeys(findOriginalProblem(problem, cluster, notified), notified).flatMap(key => {
-          const level = felt.has(fault) ? notified.get(key) : problem.state
+          const level = leftToClients.has(fault) ? notified.get(key) : problem.state
           return level === undefined ? [] : [[key, level] as const]
         }),
       ),
@@ -88,22 +93,22 @@ export function reportRedundancyAlarms(summary: Summary, notified: AlarmLevels):
   )
   const withoutHelper = cluster.problems.flatMap(({ rule, host }) => (rule === 'door-failed' ? host : []))
   const [who] = describeAffectedClients(ofClients, cluster)
-  const isWell = ofClients.size === 0
+  const hasNoClientAlarm = ofClients.size === 0
   const isPending: boolean = describePendingImpact(cluster) !== undefined
-  const isServed: boolean = isWell && !isPending
+  const isServed: boolean = hasNoClientAlarm && !isPending
   const heldRisks: string[] = (outlook?.weaknesses ?? [])
     .filter(({ keys }) => !keys.some(key => isDue(key, outlook, notified)))
     .map(describeFailoverRisk)
   const describeClear = (): string => {
     const start: string = isServed ? '' : 'No alarm yet. '
     const lost: string[] = [...waiting]
-      .flatMap(listFaults)
+      .flatMap(listKeyedProblems)
       .flatMap(each => [...listLostServers(each), ...listPausedReplicas(each)])
     if (lost.length > 0)
       return `${start}The loss of ${joinWords(uniq(lost), 3)} only notifies after ${describeAge(cluster.grace)}`
     if (heldRisks.length > 0)
       return `${start}A failover is not safe, but that only notifies after the work on the director`
-    if (!isWell) return 'Nothing is broken beyond what the service Clients reports'
+    if (!hasNoClientAlarm) return 'Nothing is broken beyond what the service Clients reports'
     if (planned.length > 0)
       return `${withVerb(planned, 'is', 'are', 3)} in maintenance, and nothing else is broken`
     return (isPending ? noLastingFault : 'Nothing is broken') + mentionUntestedStandbys(cluster)
@@ -115,15 +120,17 @@ export function reportRedundancyAlarms(summary: Summary, notified: AlarmLevels):
     ),
     traces: [...traces].map(trace => `part of an earlier incident: ${explain(trace).reason[0]}`),
     levels: listLevels(alarms),
-    deferred: [...felt].flatMap(listFaults).flatMap(problem => listFaultKeys(problem, notified)),
+    deferred: [...leftToClients]
+      .flatMap(listKeyedProblems)
+      .flatMap(problem => listFaultKeys(problem, notified)),
     stateOf: some => (findWorst(some.values()) === 'CRITICAL' ? 'WARNING' : findWorst(some.values())),
     isHidden: key => failure !== undefined || [...silent, ...withoutHelper].includes(hostOfFault(key)),
     describeWho(some) {
-      // "A possible cause" must follow the impact that it may explain.
+      // If these causes affect clients themselves, name that impact, because the text calls them its possible cause.
       const own: LevelsByCause = new Map([...ofClients].filter(([cause]) => some.has(cause)))
       return [own.size > 0 ? describeAffectedClients(own, cluster)[0] : who]
     },
-    isUnrelated: cause => named.size > 0 && !named.has(cause),
+    isUnrelated: cause => withImpact.size > 0 && !withImpact.has(cause),
     allClear: describeClear() + unchecked,
     describeEnd(keys, who) {
       const hosts = uniq(keys.map(hostOfFault).filter(Boolean))
@@ -179,13 +186,13 @@ function mayWait(fault: Fault, cluster: Cluster, notified: AlarmLevels): boolean
   }
   return (
     !problemsOf(fault).some(emptiesPool) &&
-    listFaults(fault).every(fault => isNewLoss(fault) || isNewPause(fault, cluster, notified))
+    listKeyedProblems(fault).every(fault => isNewLoss(fault) || isNewPause(fault, cluster, notified))
   )
 }
 
 /**
  * True if a replica is paused, within the grace period and not yet notified.
- * A lag can show that the pause began before its first occurrence.
+ * A replication lag beyond the grace period shows that the pause began before any run saw it.
  */
 function isNewPause(problem: Problem, cluster: Cluster, notified: AlarmLevels): boolean {
   return (
@@ -248,15 +255,15 @@ function keyOfAbsence(host: string): string {
 }
 
 /**
- * Lists the problems of a fault that get their own alarm keys.
+ * Lists the problems of a fault that get their own alarm keys: its cause on each host, and some consequences.
  * Each dead service of a director counts, although one tracked script may stand for all of them.
- * A lost source and an absorbed fault keep their keys, so that their alarms do not end.
+ * A lost source and a fault that was merged into this one (`absorbed`) keep their keys, so that their alarms do not end.
  */
-function listFaults({ alike, consequences, absorbed = [] }: Fault): Problem[] {
+function listKeyedProblems({ alike, consequences, absorbed = [] }: Fault): Problem[] {
   const problems: Problem[] = consequences.filter(
     consequence => isDeadOnDirector(consequence) || isBlindSpot(consequence),
   )
-  return [...alike, ...problems, ...absorbed.flatMap(listFaults)]
+  return [...alike, ...problems, ...absorbed.flatMap(listKeyedProblems)]
 }
 
 function isDeadOnDirector({ rule, place, values }: Problem): boolean {

@@ -36,6 +36,7 @@ export interface Verdict {
 
 export interface Verdicts {
   readonly clients: Verdict
+  /** The verdict on redundancy. */
   readonly reserve: Verdict
   /** The faults, then the failover risks. */
   readonly causes: readonly Cause[]
@@ -48,6 +49,7 @@ const titles: Readonly<Record<HealthClaim['strength'], string>> = {
   served: 'Clients are served',
 }
 
+/** Returns both verdicts. `forecasts` are the results of the simulated single failures, if the caller has them. */
 export function findVerdicts(summary: Summary, forecasts: readonly Forecast[] = []): Verdicts {
   const aboutClients = reportClientAlarms(summary)
   const aboutRedundancy = reportRedundancyAlarms(summary, new Map())
@@ -85,6 +87,7 @@ function nameImpact(impacts: readonly ClientImpact[], asked: readonly ClientImpa
   const down: number = websites.length || pools.length
   if (impacts.every(({ part, problem }) => part !== undefined && !isMeasured(problem)) && down > 0)
     return down === 1 ? 'A website is down' : 'Websites are down'
+  // An impact is seen if a request through the VIP has shown it. Otherwise a check only expects it.
   const seen = impacts.filter(({ isSeen }) => isSeen)
   if (seen.length === 0) return 'Clients are at risk'
   if (seen.every(({ problem }) => problem.clients === 'slow')) return 'Clients wait too long'
@@ -103,18 +106,18 @@ function judgeRedundancy(
   const { cluster, outlook } = summary
   const { directors, isOneHost, planned } = cluster
   const state = answer.stateOf(answer.levels)
-  const say = (title: string, text: string, isQualified = state === 'OK'): Verdict => ({
+  const makeVerdict = (title: string, text: string, isQualified = state === 'OK'): Verdict => ({
     state,
     isQualified,
     title,
     text,
   })
   const faults = count(summary.causes.length, 'fault')
-  if (state === 'UNKNOWN') return say('Redundancy: unknown', 'A part of the cluster was not checked')
+  if (state === 'UNKNOWN') return makeVerdict('Redundancy: unknown', 'A part of the cluster was not checked')
   if (isOneHost || directors.length === 0)
     return state === 'OK'
-      ? say('Redundancy is not tested', 'This run has not seen all directors')
-      : say('Redundancy is reduced', `This run has found ${faults}`)
+      ? makeVerdict('Redundancy is not tested', 'This run has not seen all directors')
+      : makeVerdict('Redundancy is reduced', `This run has found ${faults}`)
   const standbys = listStandbys(cluster)
   const areActive: boolean =
     standbys.length > 1 && standbys.every(name => cluster.findDirector(name)?.isActive)
@@ -122,37 +125,38 @@ function judgeRedundancy(
     ? `${joinWords(standbys, 3)} back each other up`
     : `${withVerb(standbys, 'stands', 'stand', 3)} by`
   const isPair = directors.length > 1
-  const noStandby: Verdict = say('No redundancy', 'No other director is ready to take over')
+  const noStandby: Verdict = makeVerdict('No redundancy', 'No other director is ready to take over')
   if (state !== 'OK') {
-    if (summary.causes.length === 0) return say('Failover is not safe', 'Nothing is broken yet')
+    if (summary.causes.length === 0) return makeVerdict('Failover is not safe', 'Nothing is broken yet')
     if (standbys.length === 0 && isPair) return noStandby
     const text = isPair ? `${standing}, but the cluster has ${faults}` : `The cluster has ${faults}`
-    return say('Redundancy is reduced', text)
+    return makeVerdict('Redundancy is reduced', text)
   }
-  if (!isPair) return say('No standby', `${directors[0]?.name} is the only known director`)
-  if (planned.length > 0) return say('In maintenance', answer.allClear)
+  if (!isPair) return makeVerdict('No standby', `${directors[0]?.name} is the only known director`)
+  if (planned.length > 0) return makeVerdict('In maintenance', answer.allClear)
   if (standbys.length === 0) return noStandby
   if (clients.state !== 'OK')
-    return say(
+    return makeVerdict(
       'Standby is running',
       `${standing}. Nothing else is broken${mentionUnchecked(cluster, outlook?.unseen)}`,
     )
   if (listUntestedStandbys(cluster).length > 0 || outlook?.unseen.length)
-    return say('Redundancy is not tested', answer.allClear)
+    return makeVerdict('Redundancy is not tested', answer.allClear)
   if ((outlook === undefined || outlook.isChanging) && hasConfiguration(cluster))
-    return say('Redundancy is not tested', `${answer.allClear}, but a director is changing`)
+    return makeVerdict('Redundancy is not tested', `${answer.allClear}, but a director is changing`)
   const harmful = sumBy(forecasts, forecast => (forecast.state === 'CRITICAL' ? forecast.failures : 0))
   const rest =
     harmful === 0
       ? answer.allClear
       : `${answer.allClear}, but ${count(harmful, 'single failure')} would affect clients`
-  return say('Standby is ready', `${standing}. ${rest}`, false)
+  return makeVerdict('Standby is ready', `${standing}. ${rest}`, false)
 }
 
 /** Lists the directors that are BACKUP of an instance, and that would serve what the MASTER serves. */
 function listStandbys({ directors, problems, services }: Cluster): string[] {
   return directors.flatMap(({ name, instances, isPlanned }) => {
     const roles = instances.or([]).map(findRole)
+    // `isHarmful`: the standby lacks the certificate of a website, or that has expired.
     const isUnready = problems.some(
       problem =>
         problem.host === name &&

@@ -1,4 +1,8 @@
-/** Writes the sentence about the cause of a fault, and the evidence that follows it in an alarm. */
+/**
+ * Writes the sentence about the cause of a fault, and the evidence that follows it in an alarm. `alike` is the cause on each host
+ * that has it. In `values`, `symptom` is the failure in a few words, `comparison` says how the other directors respond, and
+ * `namesCause` means that the server has explained the failure itself.
+ */
 
 import { listServing } from '@lvs/balancers/pools'
 import { joinClauses } from '@lvs/checks/rules'
@@ -13,7 +17,10 @@ import { describeProblem, nameService, namesHost, type SentenceLength } from '#m
 import { hostsOf, type Problem, problemsOf } from '#model/problem.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 
-/** Returns the short form of a frequent cause, if it has one. It fits any number of hosts. */
+/**
+ * Returns a short wording for a frequent cause: an ended keepalived, or a failing tracked script. It fits any number of hosts.
+ * `stay` explains why the VIP has not moved.
+ */
 function describeBriefly(
   { cause, alike, consequences }: Fault,
   stay: MissedFailover | undefined,
@@ -31,7 +38,7 @@ function describeBriefly(
     const error = consequences.find(({ values }) => values.unit && values.error)?.values.error
     return `${program} is not running on ${hosts}${stays}${error ? `. Its last error: ${error}` : ''}`
   }
-  // The rule only says who has the VIP afterwards.
+  // The rules of a failing tracker differ in who has the VIP afterwards. If the hosts differ in that, only name the script.
   const isAlike: boolean = alike.every(({ rule }) => rule === cause.rule) && stay?.reason === undefined
   return isAlike ? undefined : describeScripts(cause, hosts)
 }
@@ -60,6 +67,7 @@ function describeTersely({ cause, alike }: Fault): string | undefined {
     : undefined
 }
 
+/** `stopper` is a tracked script that contains a command to stop keepalived. It is empty if the script has no useful name. */
 function describeStoppingScript({ values: { stopper, ending } }: Problem): string {
   if (stopper === undefined) return ''
   const script: string = `its tracked script ${stopper}`.trim()
@@ -82,12 +90,12 @@ export function describeCause(
 ): NonEmpty<string> {
   const { cause, hurtsUsers, consequences } = fault
   if (hasTrait(cause.rule, 'of traffic')) return [cause.values.symptom ?? describeProblem(cause, cluster)]
-  // A shorter wording would omit the evidence against it.
+  // The text of a doubted cause contains the evidence against it, which a shorter wording would omit.
   if (cause.isDoubted && hurtsUsers) return [describeAlike(fault, cluster, 'whole')]
   if (isSymptom(fault)) return [describeSymptom(fault, cluster)]
   const brief: string | undefined = describeBriefly(fault, stay)
   if (brief !== undefined) return [brief]
-  // Without a consequence, the reader needs to know what it would be.
+  // `whole` includes what clients would get, which the reader needs if the fault has no consequence yet.
   const length: SentenceLength = hurtsUsers || consequences.length > 0 ? 'short' : 'whole'
   const whole: string = describeAlike(fault, cluster, length)
   const terse: string | undefined = describeTersely(fault)
@@ -124,6 +132,7 @@ function describeSymptom({ cause, alike }: Fault, { findVip }: Cluster): string 
   return `${where} cause is unknown${cause.clients === 'slow' ? '' : ` (${values.symptom})`}`
 }
 
+/** Describes the cause, and names the other hosts or services that have it too. */
 function describeAlike({ cause, alike }: Fault, cluster: Cluster, length: SentenceLength): string {
   const hosts = hostsOf(alike)
   const text = describeProblem(cause, cluster, length)
@@ -153,7 +162,7 @@ export function describeEvidence(fault: Fault, cluster: Cluster, { certainty }: 
   if (numbers.length > 0 || !isSymptom(fault) || values.comparison !== undefined || values.namesCause)
     return [...numbers.slice(0, 1), ...unknown]
   if (fault.cause.shows !== 'service') return []
-  // The first line says that the cause is unknown.
+  // Without named servers, the first line already says that the cause is unknown.
   if (servers === undefined || service === undefined || !values.failed)
     return [describeAlike(fault, cluster, 'whole')]
   const effect: string = fault.cause.clients === 'slow' ? 'were too slow' : 'failed'
@@ -192,6 +201,7 @@ export function describeFullDisks(fault: Fault, cluster: Cluster): string[] {
     .slice(0, 2)
 }
 
+/** True if the cause is only a failed test request that affects clients. */
 function isSymptom({ cause, hurting: affecting }: Fault): boolean {
   return (
     cause.place === 'service' &&

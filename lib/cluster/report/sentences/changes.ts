@@ -1,4 +1,7 @@
-/** Describes the changed and differing settings that an alarm lists, and the steps for them. */
+/**
+ * Describes the changed and differing settings that an alarm lists, and the steps for them.
+ * An `Inquiry` has these for one fault, and `good` is the last snapshot without that fault.
+ */
 
 import { findNamed } from '@lvs/host/data'
 import { fix, inspect } from '@lvs/host/findings'
@@ -87,13 +90,14 @@ export function adviseReload({ changes }: Inquiry, { settings }: Cluster): NextS
   return [makeStep('fix it', action, false)]
 }
 
+/** Returns the step for silent hosts: only `status` on their console can show what has changed there. */
 export function adviseOnConsole(
   hosts: readonly string[],
   { services, index, findDirector }: Cluster,
 ): NextStep[] {
   const [host] = hosts
   if (host === undefined) return []
-  // Nothing on a real server behind NAT shows that it is one.
+  // Nothing on a real server behind NAT shows that it is one, so the command must name the method and the port.
   const nat = services
     .flatMap(({ servers }) => servers)
     .find(each => each.method === 'NAT' && index.nameOf(each.address) === host)

@@ -16,7 +16,8 @@ import { findClaim } from '#model/weigh/claim.ts'
 import { findRule, hasTrait } from '#rules/rule-index.ts'
 import { beginSentence } from './first-line.ts'
 
-const shortList = 23
+/** A list of services with more characters also gets a brief form, which only counts them. */
+const maxShortListLength = 23
 
 /** A sentence about clients. */
 export interface ClientSentence {
@@ -26,7 +27,10 @@ export interface ClientSentence {
   readonly brief?: string
 }
 
-/** Describes what clients get, in one sentence for each kind of impact. The worst comes first. */
+/**
+ * Describes what clients get, in one sentence for each kind of impact. The worst comes first. An impact `isSeen` if a request
+ * through the VIP has shown it. It has a `part` if only some websites or pools of its service fail.
+ */
 export function describeImpacts(impacts: readonly ClientImpact[]): ClientSentence[] {
   const ranked = impacts.toSorted(
     orderBy(
@@ -54,11 +58,11 @@ export function describeImpacts(impacts: readonly ClientImpact[]): ClientSentenc
     const names: string = listTargets(targets)
     if (pools.length > 0) {
       const part: string = `the ${plural(pools.length, 'pool', 'pools')} ${joinWords(pools, 2)}`
-      // The sentence about the cause names the pools.
+      // The brief form drops the pools and the last word (`from`), because the sentence about the cause names the pools.
       const brief: string = effect.replace(/^Clients/, 'Some clients').replace(/ \w+$/, '')
       return { state, text: `${effect} ${part} of ${names}`, brief }
     }
-    const isLong: boolean = targets.length > 1 && names.length > shortList
+    const isLong: boolean = targets.length > 1 && names.length > maxShortListLength
     return {
       state,
       text: `${effect} ${names}`,
@@ -68,8 +72,8 @@ export function describeImpacts(impacts: readonly ClientImpact[]): ClientSentenc
 }
 
 /**
- * True if a shared cause takes down a whole service, website or pool.
- * Its other impacts, such as a sorry server, keep their own sentences.
+ * True if a cause that several faults share takes down a whole service, website or pool.
+ * Only the impacts of merged faults have `allWebsites`. Their other impacts, such as a sorry server, keep their own sentences.
  */
 function isTotalAndShared({ allWebsites, state, part, problem }: ClientImpact): boolean {
   return (
@@ -91,7 +95,7 @@ function describeSharedImpacts(impacts: NonEmpty<ClientImpact>): ClientSentence 
     ...pools.map(name => `the pool ${name}`),
   ])
   const isAll: boolean = allWebsites.size > 0 && allWebsites.isSubsetOf(names)
-  // All websites stand for their service.
+  // If all websites fail, their service needs no mention of its own.
   const covered = new Set(impacts.flatMap(({ part, target }) => (isAll && part?.websites ? target : [])))
   const targets: ClientTarget[] = uniq(
     impacts.flatMap(({ part, target }) => (part || covered.has(target) ? [] : target)),
@@ -119,6 +123,7 @@ export function isMeasured({ rule, place }: Problem): boolean {
   return place === 'service' && hasTrait(rule, 'of traffic')
 }
 
+/** Returns the words before the name of a service, such as `Clients get errors from`. A measured impact is a whole sentence. */
 function describeEffect({ problem, isSeen, part }: ClientImpact): string {
   const { rule, check, clients, values, state } = problem
   if (isMeasured(problem)) return formatPhrase(problem.text)
@@ -138,7 +143,7 @@ function describeEffect({ problem, isSeen, part }: ClientImpact): string {
 
 /**
  * Describes a cluster whose clients are not affected, and claims only what was checked.
- * `isSurprising` means that the sentence follows the word CRITICAL.
+ * `isSurprising` adds the word "still", for a sentence that follows the word CRITICAL.
  */
 export function describeServed(cluster: Cluster, isSurprising = false): string {
   const brief: string | undefined = describePendingImpact(cluster)

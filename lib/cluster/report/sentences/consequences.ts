@@ -16,6 +16,10 @@ export interface ConsequenceSummary {
   readonly isHeadline: boolean
 }
 
+/**
+ * A test and its phrase. `shows` is the component that a problem shows to fail: `sole owner` (split brain), `holder` (nobody has
+ * the VIP), `address` (a foreign host has it), `member` (keepalived has removed a server), and so on. The first match wins.
+ */
 interface ConsequenceKind {
   readonly is: (problem: Problem) => boolean
   readonly say: (problems: NonEmpty<Problem>, cluster: Cluster) => string
@@ -46,6 +50,7 @@ const headlines: readonly ConsequenceKind[] = [
       `${sayOf(listServers(all), 'answers', 'answer')} clients of ${listServices(all)} from a wrong address`,
   },
   {
+    // A dead real server to which IPVS still sends clients.
     is: ({ values }) => values.direct !== undefined,
     say: all => sayOf(listServers(all), 'does not answer its clients', 'do not answer their clients'),
   },

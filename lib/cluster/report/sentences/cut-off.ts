@@ -4,7 +4,10 @@ import { type Action, elsewhere, inspect } from '@lvs/host/findings'
 import { joinWords } from '@lvs/plugin/text'
 import type { CutOff } from '#diagnose/details.ts'
 
-/** Returns the advice to check firewalls and routes. It replaces the advice to check whether these hosts are running. */
+/**
+ * Returns the advice to check firewalls and routes, instead of whether these hosts are running. `from` is the director that
+ * cannot reach them, with its `addresses`; undefined for the monitoring host. `sign` is what shows that they are running.
+ */
 export function adviseCutOff({ hosts, from, sign }: CutOff, addresses: readonly string[] = []): Action {
   const [first = ''] = hosts
   const path = `the firewalls and routes between ${from ?? 'the monitoring host'} and ${joinWords(hosts, 3)}`

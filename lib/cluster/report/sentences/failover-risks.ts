@@ -12,6 +12,7 @@ import { describeGap } from './gaps.ts'
 
 const maxShown = 3
 
+/** Returns the lines of `status` about the risks (`weaknesses`), and about what could not be predicted (`unseen`). */
 export function describeFailoverRisks(
   outlook: FailoverRisks | undefined,
   { naming, faults, gaps, directors }: Cluster,
@@ -25,6 +26,7 @@ export function describeFailoverRisks(
     const urgent: Action[] = adviseOnFailoverRisk(risk, command).filter(({ isLasting }) => !isLasting)
     return `not safe: ${describeFailoverRisk(risk)}. ${formatHint(urgent)}`
   }
+  // True if a gap tells the reader something new. The others only show with -v.
   const isNew = ({ actions }: Gap): boolean => {
     // Without an action, the reason is a fault or planned work, which the reader has just seen.
     if (actions.length === 0) return faults.length === 0

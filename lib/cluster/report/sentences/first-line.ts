@@ -28,6 +28,7 @@ export function writeFirstLine(
 ): Folded {
   const [whole, ...shorter] = cause
   const { length } = splitSentences(whole)[0] ?? ''
+  // 2 is the length of the `. ` after the client sentence.
   const shortest: number = (who.at(-1)?.length ?? -2) + 2 + length
   const end: string = ends.find(end => shortest + end.length <= capacity) ?? ends.at(-1) ?? ''
   const start: string | undefined =

@@ -73,6 +73,7 @@ export function listHiddenTraffic({ services, evidence }: Cluster): Gap[] {
   })
 }
 
+/** Describes the firewalls that an agent could not read. `filterGrant` is the command that permits it, or empty if none does. */
 function describeUnreadFilters(cluster: Cluster): string[] {
   const unread = listAllHosts(cluster).filter(({ filterGrant }) => filterGrant !== undefined)
   return [...Map.groupBy(unread, ({ filterGrant }) => filterGrant)].slice(0, 3).map(([command, same]) => {
@@ -108,7 +109,10 @@ function describeUnprobedServices({ services, isOnlyConfiguration }: Cluster): s
   })
 }
 
-/** Remarks about the directors whose present configuration the check has not seen. */
+/**
+ * Returns remarks about the directors whose present configuration the check has not seen. `from` is its source: the `director`,
+ * an `earlier answer`, a `copy` on the monitoring host, or `nothing`. `strangers` are unknown unicast peers.
+ */
 export function describeOrigins(origins: readonly ConfigurationOrigin[]): string[] {
   const own = origins.flatMap(origin => describeOrigin(origin) ?? [])
   if (origins[0]?.isAlone)

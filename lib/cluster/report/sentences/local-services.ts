@@ -16,7 +16,7 @@ interface UntestedStandby {
   readonly socket: ServiceReadiness['socket']
 }
 
-/** True if the proxy of the standby `to` has served clients after the loss of their director. */
+/** True if a recorded failover proves that the proxy of the standby `to` serves clients after the loss of the VIP owner. */
 function hasTakenOver(to: string, service: Service | undefined, cluster: Cluster): boolean {
   if (!service?.branches.length) return false
   const [from = ''] = cluster.findVip(service.vip).holders
@@ -40,9 +40,11 @@ function listUntested(cluster: Cluster): UntestedStandby[] {
   return [...directors, ...(directors.length === 0 ? realServers : [])].flatMap(({ name: host, sockets }) =>
     sockets.flatMap(({ key, isHeld, socket }) => {
       const [service] = index.findServices(key)
+      // Skip the VIP owner, a standby with a known fault, and a service that the site file lists under failover-tested.
       if (isHeld || isUnready(host, key) || isVouched(service)) return []
       if (isUntested({ socket })) return hasTakenOver(host, service, cluster) ? [] : { host, key, socket }
-      // Without a request to the VIP, nobody expects one to a standby. While the VIP fails, its sentence compares them.
+      // Skip a service that gets no test request at all, and one that fails at the VIP, whose own sentence compares the
+      // directors.
       if (service === undefined || failing.has(service)) return []
       return service.answersOn(host).or(undefined) === undefined ? { host, key, socket } : []
     }),
@@ -74,7 +76,7 @@ export function describeUntested(cluster: Cluster): OutputLine[] {
   const untested = groupAlike(listUntested(cluster), ({ host, socket }) => `${host} ${socket}`)
   const unasked = Map.groupBy(cluster.directors, ({ whyNoServices }) => whyNoServices)
   return [
-    // mentionUntestedStandbys() names these hosts, and nobody can act on the reasons.
+    // Only -v shows these reasons: nobody can act on them, and mentionUntestedStandbys() names the hosts.
     ...untested.map((same): OutputLine => {
       const keys = joinWords(uniq(same.map(({ key }) => shortenKey(key))), 3)
       return {

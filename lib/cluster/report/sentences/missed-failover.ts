@@ -1,4 +1,8 @@
-/** Explains why a VIP stays on a director whose service fails, and what to do about it. */
+/**
+ * Explains why a VIP stays on a director whose service fails (a "stay"), and what to do about it.
+ * `notify` is the notify script that should have started the service or moved its address.
+ * `refusal` says why keepalived has not run it, and `starts` names the unit that it starts.
+ */
 
 import { describeAge } from '@lvs/host/data'
 import { type Action, fix, inspect } from '@lvs/host/findings'
@@ -8,6 +12,7 @@ import type { NoFailoverReason } from '#diagnose/missed-failover/reason.ts'
 import { explainRefusal, explainStay } from '#predict/no-failover.ts'
 import { makeStep, type NextStep } from './steps.ts'
 
+/** Returns the words for a reason, and its action. */
 function explain(
   reason: NoFailoverReason,
   { instance, vip }: MissedFailover,
@@ -53,7 +58,7 @@ function adviseNotify({ program, starts, refusal }: NonNullable<MissedFailover['
   )
 }
 
-/** The reasons whose advice is to test the service. */
+/** The reasons that mean that no tracked script tests the service. Their usual advice is to add one. */
 const withoutTest: readonly NoFailoverReason['kind'][] = [
   'untracked',
   'script-unused',
@@ -61,6 +66,7 @@ const withoutTest: readonly NoFailoverReason['kind'][] = [
   'no-failure',
 ]
 
+/** Returns the fix for the next failover. `caveat` says why a usual tracked script would not help. */
 function adviseReason(reason: NoFailoverReason, stay: MissedFailover): Action | undefined {
   const { caveat } = stay
   if (caveat !== undefined && withoutTest.includes(reason.kind))
@@ -68,6 +74,6 @@ function adviseReason(reason: NoFailoverReason, stay: MissedFailover): Action | 
       ? fix('Track a vrrp_script that tests the service only on the MASTER. On a standby, it must succeed')
       : undefined
   const [, action] = explain(reason, stay)
-  // A standby with a fault has a finding of its own, which shows the cause.
+  // Omit a mere inspection, because a standby with a fault has a finding of its own, which shows the cause.
   return action.kind !== 'fix' && reason.kind !== 'not-run' ? undefined : action
 }

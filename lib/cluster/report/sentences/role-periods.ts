@@ -31,6 +31,7 @@ export function listRolePeriods({ directors, ended }: Cluster, start: number): R
   })
 }
 
+/** Returns the periods between the role changes of one instance on one director. It omits those that the logs do not prove. */
 function followInstance(
   { name, role }: Instance,
   host: string,

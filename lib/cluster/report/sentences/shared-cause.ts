@@ -11,8 +11,8 @@ import { findServedBy } from '#model/problem.ts'
 import { makeStep, type NextStep } from './steps.ts'
 
 /**
- * Describes a shared cause in a long and a short form.
- * Returns undefined if the fault has none, or if only its rule knows the setting.
+ * Describes a shared cause in a long and a short form. Returns undefined if the fault has none, or if a rule has found the
+ * setting of the director that blocks the servers, because the sentence of that rule is more exact.
  */
 export function describeShared({ shared, cause }: Fault): NonEmpty<string> | undefined {
   if (shared === undefined) return undefined
@@ -24,12 +24,14 @@ export function describeShared({ shared, cause }: Fault): NonEmpty<string> | und
   if (blamesDirector(cause)) return undefined
   const defect = servers.find(server => server.defect?.kind === cause.values.defect)?.defect
   const reason: string = defect && kind !== 'resolver' ? `: ${describeDefect(defect)}` : ''
+  // The directors that still reach these servers.
   const witnesses: string[] = cause.values.witnesses?.split(' ') ?? []
   const contrast: string =
     witnesses.length === 0 ? '' : `. ${withVerb(witnesses, 'does', 'do', 3)} not have this fault`
   return [whole + reason + contrast, brief + reason]
 }
 
+/** `kind` is what the lost servers have in common. `location` is where the connections fail: `way` is the network path. */
 function describeLoss(
   { kind, name, location, directors, servers }: SharedCause,
   noun: string,

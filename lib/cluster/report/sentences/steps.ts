@@ -21,7 +21,7 @@ import { adviseCutOff } from './cut-off.ts'
 
 /** An action with a label, for a reader who does not know where the check ran. */
 export interface NextStep extends Pick<Action, 'kind' | 'command' | 'isRollout'> {
-  /** For example `fix it on lvs1` or `look next`. */
+  /** For example `fix it on lvs1` or `next step`. */
   readonly label: string
   /** A command, or a sentence that may end with one. */
   readonly text: string
@@ -33,6 +33,10 @@ export interface NextStep extends Pick<Action, 'kind' | 'command' | 'isRollout'>
   readonly isLoading?: boolean
 }
 
+/**
+ * Returns the steps for a fault: the actions of its checks, or places to inspect if its cause is unknown. `cutOff` is set if its
+ * silent hosts are running. A cause that the evidence contradicts, or that has a certain fix, only gets its own actions.
+ */
 export function listSteps(fault: Fault, cluster: Cluster, cutOff: CutOff | undefined): NextStep[] {
   const { cause, alike, consequences, uncertain } = fault
   if (cause.isDoubted || cause.hasOwnFix) return listOwnSteps(fault, cluster)
@@ -51,7 +55,7 @@ export function listSteps(fault: Fault, cluster: Cluster, cutOff: CutOff | undef
   // A server that is known to be silent has no problem with its return path.
   const isExplained: boolean = cause.shows !== 'answers' && isUnanswered(cause)
   const ofReturnPath: NextStep[] = isOneHost || isExplained ? [] : toSteps(adviseOnNat(cause, cluster))
-  // Its own step for the real server would lack the port, or assume direct routing.
+  // These steps replace those of the check for the real server, which would lack the port, or assume direct routing.
   if (ofReturnPath.length > 0) {
     const own = {
       ...cause,
@@ -87,6 +91,7 @@ export function listStepsForSymptoms({ consequences }: Fault, cluster: Cluster):
   return seen.length === 0 ? [] : toSteps(listPlacesToInspect(seen, cluster))
 }
 
+/** The most groups of hosts that get steps of their own. */
 const maxGroups = 4
 
 /**
@@ -94,10 +99,11 @@ const maxGroups = 4
  * Each host gets those of all its findings, and hosts with the same commands share them.
  */
 function listOwnSteps({ cause, alike, consequences, absorbed = [] }: Fault, cluster: Cluster): NextStep[] {
+  // If all directors have sent their configuration, this run has compared them, so no step needs to.
   const areCompared =
     cluster.directors.length > 1 && cluster.directors.every(({ origin }) => origin?.from === 'director')
   const isLocal: boolean = isOnItsHost(cause, cluster)
-  // A standby with the same change needs the same repair.
+  // A standby whose fault was merged into this one (`absorbed`) has the same change, and needs the same repair.
   const ofStandbys: Problem[] = absorbed.flatMap(fault =>
     fault.cause.values.reason === cause.rule ? fault.alike : [],
   )
@@ -141,8 +147,8 @@ export function labelLaterStep({ isLasting, isAlternative }: Action): string {
 }
 
 /**
- * Builds a step from an action. `namesHost` says that the label names a host.
- * Otherwise the label adds nothing to a whole sentence.
+ * Builds a step from an action. If the label names a host (`namesHost`), or the action is only a command (`isSelfEvident`), the
+ * text of `action` begins with the label.
  */
 export function makeStep(label: string, action: Action, namesHost: boolean): NextStep {
   const { kind, command, isSelfEvident, isAlternative, isRollout } = action

@@ -136,6 +136,7 @@ function describeBurst(
   }
   const before = [...burst.subjects].map(instance => masters.get(instance))
   for (const instance of burst.subjects) masters.set(instance, host)
+  // True if another director has given up a role at about the same time.
   const hasLeft = all.some(
     other =>
       !other.hosts.has(host) &&
@@ -143,7 +144,7 @@ function describeBurst(
       (other.kind === 'BACKUP' || other.kind === 'FAULT' || other.subjects.has(logNotes.stop)),
   )
   const vips = isAll ? 'the VIPs' : `the VIPs of ${subjects}`
-  // Both may be MASTER: only the other director can show that the VIPs have left it.
+  // Without that, both may be MASTER, so the text does not claim a move.
   return hasLeft && !before.includes(host) ? `${vips} moved to ${host}` : `${host} took ${vips}`
 }
 

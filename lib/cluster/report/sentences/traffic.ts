@@ -47,9 +47,10 @@ export function describeTrafficEvidence(
     each => (each.traffic.source === 'connections' ? 'ofConnections' : 'ofAnswers'),
   )
   const [requests, connections] = [sum(ofAnswers), sum(ofConnections)]
-  const isOwn: boolean =
+  // Counters contain the test requests too, so a few successful requests prove no real client.
+  const mayBeOnlyTests: boolean =
     ofAnswers.every(({ traffic }) => traffic.source === 'counters') && requests.failed === 0
-  const hasClients: boolean = requests.requests > (isOwn ? testRequestsPerRun : 0)
+  const hasClients: boolean = requests.requests > (mayBeOnlyTests ? testRequestsPerRun : 0)
   const covered = new Set(hasClients ? ofAnswers.flatMap(({ services }) => services) : [])
   const unseen: Service[] = listTestedServices(cluster).filter(
     service => !covered.has(service.key) && !(hasClients && onlyRedirects(service)),
@@ -76,7 +77,7 @@ export function describeTrafficEvidence(
   return sentences.length === 0 ? [] : [sentences.join('. ')]
 }
 
-/** Omits the silences that follow a pause, because nobody has seen these clients stop. */
+/** Lists the services whose clients have stopped coming. It omits those after a pause of the checks: no run saw them stop. */
 function listSeenSilences({ evidence }: Cluster): ClientSilence[] {
   return evidence.silences.filter(({ isAfterPause }) => !isAfterPause)
 }
@@ -110,7 +111,10 @@ export function mentionTrafficDoubt(cluster: Cluster): string {
   return hasErrors ? '. Some requests of real clients got errors in the last minute' : ''
 }
 
-/** Describes a notable share of 4xx responses. They may come from scanners, or from a fault that the checks cannot prove. */
+/**
+ * Describes a notable share of 4xx responses. They may come from scanners, or from a fault that the checks cannot prove.
+ * `isWide` means that many clients get that status.
+ */
 function describeRejected(all: readonly ServiceTraffic[], { requests }: TimeBucket): string[] {
   const weigh = ({ traffic }: ServiceTraffic): number =>
     (traffic.rejected?.share ?? 0) * sumPresent(traffic).requests
@@ -136,7 +140,8 @@ function describeRequests(
 ): string[] {
   const { requests, failed, seconds } = whole
   const amount: string = `${formatCount(requests)} ${plural(requests, 'request', 'requests')} ${describeWindow(seconds)}`
-  // Once a lost page works again, the agent no longer counts its earlier 4xx as failures. The RECOVERY must not deny them.
+  // True shortly after an alarm about a 4xx. Once that page works again, the agent no longer counts its earlier 4xx as failures,
+  // but the RECOVERY must not claim that none has failed.
   const followsAlarm: boolean = occurrences.some(
     ({ alarm, after = ended }) => Number(alarm?.shown.failure?.code) < 500 && ended - after < seconds * 1000,
   )

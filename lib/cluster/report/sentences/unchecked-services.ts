@@ -44,7 +44,7 @@ export function adviseOnServices(cluster: Cluster): string[] {
   const known = directors.flatMap(({ origin }) => (origin?.from === 'director' ? origin : []))
   const ports = uniq(known.flatMap(({ ports = [] }) => ports))
   const [holder, ...others] = known.filter(({ host }) => findDirector(host)?.isActive)
-  // Only the user knows whether clients need such a port.
+  // The ports on which only a standby listens. That is only a remark, because only the user knows whether clients need them.
   const missing =
     others.length > 0 ? [] : ports.filter(port => holder !== undefined && !holder.ports?.includes(port))
   const offering = known.flatMap(({ host, ports = [] }) =>

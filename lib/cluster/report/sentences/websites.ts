@@ -76,6 +76,7 @@ export function describeWebsites(cluster: Cluster): OutputLine[] {
     each => !each.answer && !closed.has(`${each.service} ${each.standby}`),
   )
   const unchecked = new Set(findClaim(cluster).uncheckedWebsites)
+  // The requests that fail without an alarm, because the website may refuse the monitoring host on purpose.
   const unproven: WebsiteRequest[] = active.filter(
     each =>
       ratePage(each) === 'unproven' ||
@@ -83,6 +84,7 @@ export function describeWebsites(cluster: Cluster): OutputLine[] {
         ? each.answer?.failure
         : each.answer?.rejected && each.kind !== 'listed' && unchecked.has(each.name)),
   )
+  // The websites that have never had a certificate for their own name.
   const foreign: WebsiteRequest[] = active.filter(
     each =>
       !each.standby &&
@@ -130,7 +132,7 @@ export function describeWebsites(cluster: Cluster): OutputLine[] {
       const [{ reason }] = own
       const names: string = joinWords(namesOf(own))
       return {
-        // The user has chosen these two.
+        // The user has configured these two on purpose, so only -v shows them.
         kind: reason === 'excluded' || reason === 'no answer' ? 'detail' : 'gap',
         text: `skipped: the ${plural(own.length, 'website', 'websites')} ${names}: ${reasons[reason]}`,
       }
