@@ -77,6 +77,15 @@ const isTierNamed: boolean = process.argv.some(word => /^--project|\.(?:system|l
 /** Many files with a process of their own wait for sockets. They run after the others, with more workers. */
 const mostlyWaiting = { maxWorkers: 5, sequence: { groupOrder: 1 } }
 
+/** Each process must load and optimize the same code again, so there is only one more than a small machine has processors. */
+const sharingProcesses = {
+  isolate: false,
+  maxWorkers: 3,
+  server: { deps: { external: [product, helpers] } },
+  // The collection of garbage takes less time with more room for young objects.
+  execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64', '--no-parallel-scavenge'],
+}
+
 export default defineConfig({
   test: {
     // These limits only end a test that hangs. A busy machine must not reach them.
@@ -84,6 +93,7 @@ export default defineConfig({
     hookTimeout: 120_000,
     expect: { poll: { timeout: 60_000, interval: 20 } },
     pool: 'forks',
+    execArgv: ['--import', `${import.meta.dirname}/test/support/resolve-quickly.ts`],
     allowOnly: false,
     env: noCache,
     setupFiles: ['test/support/refuse-network.ts', 'test/support/seed.ts', 'test/support/share-compiled.ts'],
@@ -122,10 +132,7 @@ export default defineConfig({
           setupFiles: noResolver,
           include: ['test/**/*.test.ts'],
           exclude: [...omitted, ...isolated],
-          isolate: false,
-          server: { deps: { external: [product, helpers] } },
-          // The collection of garbage takes less time with more room for young objects.
-          execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64', '--no-parallel-scavenge'],
+          ...sharingProcesses,
         },
       },
       {
@@ -134,6 +141,17 @@ export default defineConfig({
           name: 'system-sweeps',
           setupFiles: noResolver,
           include: [...sampled, ...long],
+          exclude: isolated,
+          ...sharingProcesses,
+        },
+      },
+      {
+        extends: true as const,
+        test: {
+          name: 'system-sweeps-isolated',
+          setupFiles: noResolver,
+          include: [...sampled, ...long].filter(path => isolated.includes(path)),
+          ...mostlyWaiting,
           server: { deps: { external: [product, helpers] } },
         },
       },

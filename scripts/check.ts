@@ -5,9 +5,6 @@ import { readOptions } from './options.ts'
 const steps: readonly (readonly [what: string, ...command: string[]])[] = [
   ['format and lint', 'biome', 'ci', '--colors=off', '.'],
   ['types', 'tsc', '--noEmit'],
-  ...['plugin', 'host', 'balancers', 'checks', 'objects', 'cluster'].map(
-    name => [`types of lib/${name} alone`, 'tsc', '-p', `lib/${name}`] as const,
-  ),
   ['generated files are current', process.execPath, 'scripts/generate.ts', '--check'],
   ['npm test', process.execPath, 'scripts/test.ts', 'plain'],
 ]

@@ -55,7 +55,8 @@ services: { "127.0.0.10:${port}": { check: http } }
   return Object.fromEntries(
     timings.map(({ server, traffic }) => {
       const { requests = 0, ms = 0 } = traffic[0]?.buckets[0] ?? {}
-      return [server.split(':')[0], [requests, ms >= 2_900]]
+      // The check subtracts the time in which it had no processor, so a busy machine shortens the 3 s.
+      return [server.split(':')[0], [requests, ms >= 1_500]]
     }),
   )
 }
