@@ -154,7 +154,12 @@ function questionOf(
     }
     case 'MISC_CHECK':
       if (script === undefined) return undefined
-      return { kind: 'script', words: script.words, account: script.account, dynamic: dynamic !== undefined }
+      return {
+        kind: 'script',
+        words: script.words,
+        account: script.account ?? outer.world.scriptUser,
+        dynamic: dynamic !== undefined,
+      }
     default:
       return undefined
   }

@@ -60,7 +60,11 @@ const keywords: Keywords<CheckerProcessDraft> = {
 /** Reads the virtual servers from the tree of the checker process. The parser has already reported refused blocks. */
 export function readVirtualServers(
   tree: SyntaxTree,
-  { nftablesIpvsStart: next, version }: Pick<GlobalModel, 'nftablesIpvsStart' | 'version'>,
+  {
+    nftablesIpvsStart: next,
+    version,
+    scriptUser,
+  }: Pick<GlobalModel, 'nftablesIpvsStart' | 'version' | 'scriptUser'>,
 ): VirtualServers {
   const rules = {
     value: 'invalid-setting',
@@ -74,6 +78,7 @@ export function readVirtualServers(
     owner: '',
     taken: new Map(),
     report,
+    scriptUser,
     virtualServers: [],
     groups: new Map(),
     removed: new Map(),
