@@ -24,7 +24,9 @@ function readRange4(text: string): AddressRange {
   const first = toNumber(network)
   if (to !== undefined) return { family: 4, first, last: toNumber(to) }
   const hosts = mask.includes('.') ? maxAddress4 - toNumber(mask) : 2 ** (32 - Number(mask)) - 1
-  return { family: 4, first, last: first + hosts }
+  // A hand-written rule may name a network by any of its addresses, as in 192.0.2.15/24.
+  const start = first - (first % (hosts + 1))
+  return { family: 4, first: start, last: start + hosts }
 }
 
 function toNumber(address: string): number {
@@ -50,7 +52,7 @@ function readRange6(text: string): AddressRange {
   const first = toBits(network)
   if (to !== undefined) return { family: 6, first, last: toBits(to) }
   const hosts = mask.includes(':') ? maxAddress6 ^ toBits(mask) : maxAddress6 >> BigInt(mask)
-  return { family: 6, first, last: first | hosts }
+  return { family: 6, first: first & ~hosts, last: first | hosts }
 }
 
 /** True if each address of `inner` is in `outer`. */

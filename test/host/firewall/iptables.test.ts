@@ -37,6 +37,8 @@ describe('the first packet of a client', () => {
     ['a policy without a rule', 'DROP', [], stops],
     ['a rule for another port', 'DROP', ['-A INPUT -p tcp -m tcp --dport 22 -j ACCEPT'], stops],
     ['a rule for the port', 'DROP', ['-A INPUT -p tcp -m tcp --dport 80 -j ACCEPT'], passes],
+    ['a port by its name', 'DROP', ['-A INPUT -p tcp -m tcp --dport http -j ACCEPT'], passes],
+    ['a network by one of its hosts', 'DROP', ['-A INPUT -d 192.0.2.15/24 -j ACCEPT'], passes],
     ['a range', 'DROP', ['-A INPUT -p tcp -m tcp --dport 79:90 -j ACCEPT'], passes],
     ['a range without end', 'DROP', ['-A INPUT -p tcp -m tcp --dport 81: -j ACCEPT'], stops],
     ['a list of ports', 'DROP', ['-A INPUT -p tcp -m multiport --dports 22,80 -j ACCEPT'], passes],

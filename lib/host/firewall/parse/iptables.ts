@@ -225,6 +225,8 @@ function readOption(name: string, value = '', second = ''): Condition | undefine
   if ((name === '-s' || name === '-d') && /\/.*[.:]/.test(value)) return unknownCondition
   if (field !== undefined) return { on: field, values: readValues(field, value) }
   const rangeField = rangeFields.get(name)
+  // A hand-written rule may name a port as /etc/services does.
+  if (/^--\S*ports?$/.test(name) && /[a-z]/i.test(value)) return unknownCondition
   if (rangeField !== undefined) return { on: rangeField, ranges: value.split(',').map(readRange) }
   switch (name) {
     case '--comment':
