@@ -1,5 +1,6 @@
 import type { Protocol } from '@lvs/host/addresses'
 import type { ValueRange } from '@lvs/host/firewall'
+import type { Tunnel } from '@lvs/host/ipvs'
 import type { Method } from '@lvs/host/keepalived-conf'
 import type { FirewallFacts } from '#shared/firewall/facts.ts'
 
@@ -57,4 +58,6 @@ export interface BalancedServer {
   /** The port that keepalived checks; undefined if it does not connect. */
   readonly checked?: number
   readonly method: Method
+  /** Only with TUN. Absent: ipip. */
+  readonly tunnel?: Tunnel
 }

@@ -10,6 +10,7 @@ import {
   type Packet,
 } from '@lvs/host/firewall'
 import type { PacketToTrace } from '#shared/firewall/packet-to-follow.ts'
+import { describeOuterPacket } from '#shared/firewall/tunnel.ts'
 import type { ExpectedFacts, ExpectedInstance } from '../facts.ts'
 import type { BalancedServer, BalancedService, DirectorFirewallFacts } from './facts.ts'
 
@@ -119,8 +120,8 @@ function followClients(
   for (const server of servers) {
     const toServer = { address: server.address, out: on(facts.links[server.address]) }
     if (server.method === 'TUN') {
-      const outer = familyOf(server.address) === 6 ? 'ipv6' : 'ipencap'
-      add('forwarded', ['output'], { ...toServer, family, protocol: outer, states: ['new'], mark: 0 }, server)
+      const outer = describeOuterPacket(family, server.address, server.tunnel)
+      add('forwarded', ['output'], { ...toServer, ...outer, states: ['new'], mark: 0 }, server)
     }
     if (server.method === 'NAT') {
       add(

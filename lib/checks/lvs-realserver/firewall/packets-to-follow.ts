@@ -5,6 +5,7 @@ import { contains, type Packet, type PacketStop, readAddressRange } from '@lvs/h
 import type { Interface } from '@lvs/host/network'
 import { fewClients } from '#shared/firewall/facts.ts'
 import type { PacketToTrace } from '#shared/firewall/packet-to-follow.ts'
+import { describeOuterPacket } from '#shared/firewall/tunnel.ts'
 import { type ForwardedService, interfacesOf, type LocalServerFacts, servedAddress } from '../facts.ts'
 import { hasAddress, isTunnel } from '../interfaces/director-links.ts'
 
@@ -74,9 +75,7 @@ export function listJourneys(
       packet: { ...answer, states: ['established'], flags },
     })
     if (method === 'TUN' && rip !== undefined) {
-      const { type = 'ipip', port } = target.tunnel ?? {}
-      const protocol = { ipip: family === 4 ? 'ipencap' : 'ipv6', gre: 'gre', gue: 'udp' }[type]
-      const outer = { family: familyOf(rip), protocol, port, address: rip }
+      const outer = describeOuterPacket(family, rip, target.tunnel)
       const packet = { ...outer, place: 'local', in: links, states: ['new'], mark: 0 }
       journeys.push({ ...into, kind: 'tunnel', packet })
     }

@@ -33,9 +33,9 @@ export function listServices(virtualServers: readonly VirtualServer[]): Balanced
     for (const service of servicesOf(block)) {
       if (found.length > limits.followedServices) return found
       const port = service.kind === 'address' ? service.port : 0
-      const servers = realServers.map(({ address, method, port: own, checkers }) => {
+      const servers = realServers.map(({ address, method, tunnel, port: own, checkers }) => {
         const checked = checkers.find(({ type }) => tcpCheckers.includes(type))?.port
-        return { address, method, port: own ?? port, checked }
+        return { address, method, tunnel, port: own ?? port, checked }
       })
       const { family } = service
       const about = service.kind === 'fwmark' ? { mark: service.mark } : { address: service.address, port }
