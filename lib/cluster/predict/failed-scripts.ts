@@ -142,8 +142,17 @@ export function doubtScripts(
 ): Concern[] {
   const namesServer = ({ name }: Director): boolean =>
     settings.of(name).sections.some(({ tested }) => tested?.some(each => server.addresses.includes(each)))
-  if (findDirector(server.host ?? server.name) || directors.length === 0 || !directors.every(namesServer))
+  const mayNameServer = (director: Director): boolean =>
+    namesServer(director) ||
+    settings.of(director.name).sections.some(({ hasUnreadScript }) => hasUnreadScript)
+  if (findDirector(server.host ?? server.name) || directors.length === 0 || !directors.every(mayNameServer))
     return []
+  const unread: Director | undefined = directors.find(director => !namesServer(director))
+  if (unread !== undefined) {
+    const doubt: string = `the agent of ${unread.name} may not read a vrrp_script, which may test ${server.name}`
+    const allow = fix('Let the agent read the script, and let only root change it')
+    return [cannotPredict(doubt, [allow], { isByDesign: true })]
+  }
   const because: string = `a vrrp_script names ${server.name}, so it may fail on all directors`
   const action = fix('Let the script test only the director itself')
   return [cannotPredict(because, [action], { isByDesign: true })]

@@ -67,5 +67,13 @@ test('the addresses of a vrrp_script come from its command and its text, without
   const script = 'vrrp_script chk {\nscript "/opt/lb/check 192.0.2.22"\n}\n'
   const { scripts } = modelOf(script + instance(100, 'notify_master /opt/lb/notify\ntrack_script {\nchk\n}'))
   const found = await listTestedAddresses(scripts, withProcessRoot(root, realProbes))
-  expect(found).toEqual(['192.0.2.21', '2001:db8::21', '192.0.2.22'])
+  expect(found).toEqual({ tested: ['192.0.2.21', '2001:db8::21', '192.0.2.22'] })
+  const closed = {
+    ...withProcessRoot(root, realProbes),
+    readFile: async () => failure('denied', 'it is closed'),
+  }
+  expect(await listTestedAddresses(scripts, closed)).toEqual({
+    tested: ['192.0.2.22'],
+    hasUnreadScript: true,
+  })
 })

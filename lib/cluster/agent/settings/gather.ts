@@ -19,7 +19,7 @@ import {
 import { type DirectorFacts, type DriftFacts, findLoaded, listLoads } from '@lvs/checks/facts'
 import type { DirectorOptions } from '@lvs/checks/options'
 import { parseAddress } from '@lvs/host/addresses'
-import { limits, type Setting, undefinedIfEmpty } from '@lvs/host/data'
+import { limits, type Setting } from '@lvs/host/data'
 import { parseTextFile } from '@lvs/host/files'
 import { parseTimeouts } from '@lvs/host/ipvs'
 import { processOf } from '@lvs/host/keepalived'
@@ -124,7 +124,7 @@ async function gatherKeepalived(
           filesOf(sources).map(({ path }) => path),
           probes,
         ),
-    tested: undefinedIfEmpty(await listTestedAddresses(scripts, probes)),
+    ...(await listTestedAddresses(scripts, probes)),
   }
   const running = valueIfOk(facts.keepalived)?.running
   if (running === undefined) return [section]

@@ -2,13 +2,14 @@
 
 import { dirname, join } from 'node:path'
 import { parseAddress } from '@lvs/host/addresses'
-import { checksum, checksumOfSecret } from '@lvs/host/data'
+import { checksum, checksumOfSecret, undefinedIfEmpty } from '@lvs/host/data'
 import { listNames } from '@lvs/host/files'
 import { searchProgram } from '@lvs/host/keepalived'
 import type { Script } from '@lvs/host/keepalived-conf'
 import type { Probes } from '@lvs/host/probes'
 import { uniq } from 'es-toolkit/array'
 import { clusterLimits } from '#wire/limits.ts'
+import type { SettingsSection } from '#wire/settings/schema.ts'
 
 type FileProbes = Pick<Probes, 'describeFile' | 'readFile' | 'listDirectory' | 'helper'>
 
@@ -82,20 +83,35 @@ export async function sumScripts(
   return checksum(lines.join('\n'))
 }
 
-/** Lists the IP addresses in the commands of vrrp_script, and in the scripts that they run. */
-export async function listTestedAddresses(scripts: readonly Script[], probes: FileProbes): Promise<string[]> {
+/**
+ * Lists the IP addresses in the commands of vrrp_script, and in the scripts that they run.
+ * `hasUnreadScript`: the agent may not read one of these scripts, so it may name any address.
+ */
+export async function listTestedAddresses(
+  scripts: readonly Script[],
+  probes: FileProbes,
+): Promise<Pick<SettingsSection, 'tested' | 'hasUnreadScript'>> {
   const words: string[] = scripts.flatMap(({ keyword, words }) => (keyword === 'script' ? words : []))
-  const texts = uniq(words).map(async word => {
-    const about = word.startsWith('/') ? await probes.describeFile(word) : undefined
-    const isTrusted = about?.ok && !(probes.helper && about.value.changeable.length > 0)
-    const isScript = isTrusted && (about.value.firstLine?.startsWith('#!') || word.endsWith('.sh'))
-    const content = isScript ? await probes.readFile(word, maxBytes) : undefined
-    return (content?.ok ? content.value.toString().replace(/^[ \t]*#.*/gm, '') : word).match(address) ?? []
-  })
-  return uniq((await Promise.all(texts)).flat().flatMap(each => parseAddress(each)?.text ?? [])).slice(
-    0,
-    clusterLimits.testedAddresses,
-  )
+  const texts = await Promise.all(uniq(words).map(word => readIfScript(word, probes)))
+  const found = texts
+    .flatMap(text => text?.match(address) ?? [])
+    .flatMap(each => parseAddress(each)?.text ?? [])
+  return {
+    tested: undefinedIfEmpty(uniq(found).slice(0, clusterLimits.testedAddresses)),
+    hasUnreadScript: texts.includes(undefined) || undefined,
+  }
+}
+
+/** Returns the text of the script that a word names, without its comments, or else the word. Undefined if it may not be read. */
+async function readIfScript(word: string, probes: FileProbes): Promise<string | undefined> {
+  const about = word.startsWith('/') ? await probes.describeFile(word) : undefined
+  if (!about?.ok) return about?.kind === 'denied' ? undefined : word
+  const { type, mode, firstLine, changeable } = about.value
+  // Without its first line, each executable file may be a script.
+  const mayBeScript: boolean = firstLine?.startsWith('#!') ?? (mode & 0o111) !== 0
+  if (type !== 'file' || !(mayBeScript || word.endsWith('.sh'))) return word
+  const content = probes.helper && changeable.length > 0 ? undefined : await probes.readFile(word, maxBytes)
+  return content?.ok ? content.value.toString().replace(/^[ \t]*#.*/gm, '') : undefined
 }
 
 /** The files that a script names: by their path, or by their name if they are beside it or in /usr/local. */

@@ -30,6 +30,8 @@ const section = z.object({
   scripts: z.int().min(0).optional(),
   /** Of keepalived.conf: the IP addresses that the scripts of vrrp_script name. */
   tested: arrayOf(name, clusterLimits.testedAddresses).optional(),
+  /** Of keepalived.conf: the agent may not read the script of a vrrp_script, so `tested` may be incomplete. */
+  hasUnreadScript: optionalBoolean,
   /** Only for a section that the monitoring host has saved: when a snapshot has last had it. */
   seen: optionalTime,
 })

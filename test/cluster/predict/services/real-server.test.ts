@@ -22,6 +22,14 @@ describe('a real server dies', () => {
     )
     expect(fail({ ...cluster, settings }, 'web2').concerns).toEqual([])
   })
+  test('the same holds if no agent may read these scripts', () => {
+    const settings = {
+      of: () => ({ sections: [{ hasUnreadScript: true }] }),
+    } as unknown as Cluster['settings']
+    expect(format(fail({ ...makePair(plain), settings }).concerns).join()).toMatch(
+      /^UNKNOWN .* lvs1 may not read a vrrp_script, which may test web1/,
+    )
+  })
   test('the others get its clients', () => {
     expect(fail(makePair(plain, { open: { [web1]: 4, [web2]: 9 } }, { open: { [web1]: 3 } }))).toMatchObject({
       outcome:
