@@ -23,11 +23,11 @@ import { toSource } from './origins.ts'
  * @throws UserError
  */
 export async function readFiles(
-  options: ClusterOptions,
+  given: ClusterOptions,
   version: string | undefined,
   context: Context,
 ): Promise<Snapshot> {
-  const { site, named } = await readCluster(options, context.probes, context.deadline)
+  const { site, named, options } = await readCluster(given, context.probes, context.deadline)
   const directors = await Promise.all(
     nameDirectors(named).map(director => readFor(version, director, context)),
   )

@@ -47,9 +47,12 @@ export async function listTasks(plan: ClusterPlan, layout: Layout, context: Agen
   const checks: Checks = new Map(await Promise.all(loading))
   const runOnce = (words: readonly string[], subject?: string, attempt: AttemptNumber = 1) =>
     context.once([words, attempt], async (): Promise<CheckRun> => {
-      // Keep only the report: the facts of thousands of connections must not stay in memory.
-      const { report } = await runCheck(words, context, subject)
-      return { report: { ...report, time: context.deadline.today() } }
+      // Keep only the report and the transport: the facts of thousands of connections must not stay in memory.
+      const { report, options } = await runCheck(words, context, subject)
+      return {
+        report: { ...report, time: context.deadline.today() },
+        options: { transport: options?.transport },
+      }
     })
   const runCall = (call: CheckCall, about: Scope, attempt?: AttemptNumber) =>
     runOnce(commandOf(call, checks), formatSiteKey({ ...about, port: about.port }), attempt)

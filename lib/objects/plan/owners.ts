@@ -113,7 +113,7 @@ export function planHealthChecks(
     const commands = (onHost.get(host.name) ?? []).flatMap(({ call, command }) =>
       call?.check === 'check_lvs_realserver' ? (command ?? []) : [],
     )
-    const port: upWarning = findOwnPort(host.name, site) ?? site.nrpe.port
+    const port: number = findOwnPort(host.name, site) ?? site.nrpe.port
     const options: CheckCall['options'] = {
       realserver: addresses,
       'health-check': uniq(
@@ -150,7 +150,7 @@ function listHealthChecks({ virtual, server }: Member, hasAgent: boolean, site: 
       ? writeHealthCheck(checker, formatEndpoint(server.address, checker.port), hasRoles)
       : [],
   )
-  const port: upWarning = findServedPort(server, endpointOf(virtual, given)?.port ?? server.port ?? 0)
+  const port: number = findServedPort(server, endpointOf(virtual, given)?.port ?? server.port ?? 0)
   const isTcp: boolean =
     (virtual.service.kind === 'fwmark' ? given?.port !== undefined : virtual.block.protocol === 'TCP') &&
     port > 0 &&
@@ -184,7 +184,7 @@ function writeHealthCheck(checker: DescribedChecker, endpoint: string, hasRoles:
 }
 
 /** The number of attempts of these services never grows beyond this, whatever delay_loop is. */
-const maxAttempts: upWarning = 10
+const maxAttempts: number = 10
 
 /** Plans one service with check_ipvs_drift --remote. `subject` has the options that select its pool or real server. */
 function planRemote(
@@ -206,11 +206,11 @@ function planRemote(
     ...subject,
   }
   // After a restart or a lost link, a director needs a round of health checks until its table is right.
-  const settling: upWarning = findMax(
+  const settling: number = findMax(
     servers.flatMap(({ checkers }) => checkers),
     ({ delayLoop = 0, retry = 0, delayBeforeRetry = 0 }) => delayLoop + retry * delayBeforeRetry,
   )
-  const needed: upWarning = Math.ceil((settling + interval / 4) / retry) + 1
+  const needed: number = Math.ceil((settling + interval / 4) / retry) + 1
   const call: CheckCall = { check: 'check_ipvs_drift', mode: 'remote', options }
   return {
     ...completeService({ host, name, groups: [], call }, site),
@@ -221,7 +221,7 @@ function planRemote(
 
 /** Writes a director as `NAME=ADDRESS:PORT`, without the parts that are not needed. */
 export function writeDirector({ name, address }: NamedDirector, site: Site): string {
-  const port: upWarning = findOwnPort(name, site) ?? site.nrpe.port
+  const port: number = findOwnPort(name, site) ?? site.nrpe.port
   const place: string = port === nrpePort ? address : formatEndpoint(address, port)
   return name === address ? place : `${name}=${place}`
 }

@@ -185,6 +185,7 @@ describe('what-if --files-only', () => {
       whatIf({ ...tracking('weight -20'), 'shop.yaml': site + more }, ['--files-only'])
     expect((await ask('')).exitCode).toBe(2)
     expect((await ask('preferences: [chk_haproxy]\n')).exitCode).toBe(0)
+    expect((await ask('options: { check_lvs_cluster: { preference: chk_haproxy } }\n')).exitCode).toBe(0)
   })
 
   test('JSON has the owners, the seconds and the real servers', async () => {

@@ -92,8 +92,8 @@ export function serveIcinga(options: ServeOptions, runner: Runner, log: Log): Ch
     while (!signal.aborted) {
       const before = problem
       if (isInstalled()) problem = await tryToWork()
-      if (problem === undefined) continue
-      if (problem.text !== before?.text) log.event(`cannot work for Icinga 2: ${problem.text}`)
+      if (problem === undefined && isInstalled()) continue
+      if (problem && problem.text !== before?.text) log.event(`cannot work for Icinga 2: ${problem.text}`)
       await sleep(10_000, 0, { signal }).catch(() => undefined)
     }
   }
