@@ -58,8 +58,8 @@ export const stages: readonly (readonly GateStep[])[] = [
   [
     {
       name: 'lab',
-      about: 'twenty faults in a cluster with IPVS',
-      script: 'npm run test:lab',
+      about: 'seven of 21 faults in a cluster with IPVS, chosen by LAB_SEED',
+      script: 'echo "LAB_SEED=$LAB_SEED"\nnpm run test:lab',
       needs: ['prepare', 'build'],
     },
     {

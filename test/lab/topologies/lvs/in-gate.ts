@@ -1,4 +1,4 @@
-/** The gate plays these scenarios of test/scenarios/lvs/, and `.ci/run --all` also plays the others. */
+/** The lab tier plays these scenarios of test/scenarios/lvs/, and the slow tier all others. */
 export const inGate: readonly string[] = [
   ...['keepalived-killed', 'split-brain', 'tracked-script-weak', 'ip-forward-off', 'vip-left-on-standby'],
   ...['pair-vrid', 'keyword-mistyped'],
@@ -8,3 +8,10 @@ export const inGate: readonly string[] = [
   ...['wrong-page', 'certificate-expired', 'ping-filtered-on-director'],
   'failover',
 ]
+
+const { LAB_SEED } = process.env
+
+/** With LAB_SEED, the lab tier only plays every third one. The gate counts its commits for that, so three in a row play all. */
+export const inThisRun: readonly string[] = inGate.filter(
+  (_, at) => LAB_SEED === undefined || at % 3 === Number(LAB_SEED) % 3,
+)
