@@ -22,16 +22,18 @@ export const dayMs: number = 86_400_000
  */
 export function listCertificates(snapshot: Snapshot, chosen?: State): Certificate[] {
   const { layout, reports, ended, lastCertificates = [] } = snapshot
-  const last: Certificate[] = lastCertificates.filter(each => stillCounts(each, snapshot))
-  if (snapshot.problem !== undefined) return last
+  const saved: Certificate[] = lastCertificates.filter(each => stillCounts(each, snapshot))
+  // `snapshot.problem` means that this run could check nothing.
+  if (snapshot.problem !== undefined) return saved
   const requests = reports.filter(({ check }) => check === 'check_vip_service')
-  if (last.length === 0 && !requests.some(({ certificates }) => certificates)) return []
+  if (saved.length === 0 && !requests.some(({ certificates }) => certificates)) return []
   const index = new AddressIndex(layout)
-  const lastOf = Map.groupBy(last, ({ service }) => service)
+  const savedByService = Map.groupBy(saved, ({ service }) => service)
   return requests.flatMap(({ certificates, state, ...report }): Certificate[] => {
     const service = index.serviceOf(report)
     if (service === undefined) return []
-    const earlier: Certificate[] = lastOf.get(service.key) ?? []
+    const earlier: Certificate[] = savedByService.get(service.key) ?? []
+    // A check without a result keeps the saved certificates. Any other one without `certificates` has no expiry thresholds.
     if (certificates === undefined) return state === 'UNKNOWN' ? earlier : []
     const { vip, realServers } = certificates
     const limits = { ...certificates.limits, ...(chosen && { state: chosen }) }
@@ -41,17 +43,20 @@ export function listCertificates(snapshot: Snapshot, chosen?: State): Certificat
       ...listOnDirectors(service, vip, snapshot),
     ]
     return places.map(({ host, chain }) => {
-      const known = chain === undefined ? earlier.find(each => each.host === host) : undefined
-      return { service: service.key, host, chain, time: ended, ...known, limits }
+      const standIn = chain === undefined ? earlier.find(each => each.host === host) : undefined
+      return { service: service.key, host, chain, time: ended, ...standIn, limits }
     })
   })
 }
 
-/** True if a saved certificate may stand in for one that cannot be seen. One near its expiry does so until --confirm-repair. */
+/**
+ * True if a saved certificate may stand in for one that cannot be seen. `time` is when a check has last seen it.
+ * One that reaches its warning threshold within `savedDays` of that time stands in until --confirm-repair (`confirmed`).
+ */
 function stillCounts({ chain, time, limits }: Certificate, { ended, occurrences }: Snapshot): boolean {
   if (chain === undefined) return false
-  const alarms: boolean = chain.end - time < (limits.warning + savedDays) * dayMs
-  return alarms ? time > (occurrences?.confirmed ?? 0) : Math.abs(ended - time) < savedDays * dayMs
+  const isNearExpiry: boolean = chain.end - time < (limits.warning + savedDays) * dayMs
+  return isNearExpiry ? time > (occurrences?.confirmed ?? 0) : Math.abs(ended - time) < savedDays * dayMs
 }
 
 export function listAllCertificates(snapshot: Snapshot, chosen?: State): Certificate[] {
@@ -61,6 +66,7 @@ export function listAllCertificates(snapshot: Snapshot, chosen?: State): Certifi
 /** Lists each certificate of the websites once for each place, with the first name that it serves. */
 function listWebsiteCertificates({ websites, ended }: Snapshot, chosen?: State): Certificate[] {
   const all = (websites?.visits ?? []).flatMap(({ service, standby, name, answer }): Certificate | [] => {
+    // `isForeign`: the certificate is meant for other names, as the default one of a proxy is.
     if (answer?.certificate === undefined || answer.certificate.isForeign) return []
     // Skip a saved response whose certificate has only reached the threshold since: it may have been renewed.
     if (isExpiring(answer, ended) && !isExpiring(answer, answer.time)) return []
@@ -83,6 +89,7 @@ function listOnDirectors(
 ): CertificateAtHost[] {
   if (scheduler !== undefined) return []
   return layout.directors.flatMap(({ name: host }): CertificateAtHost | CertificateAtHost[] => {
+    // `direct` has the response of each director at its own address. It only shows the expiry time, so the VIP lends its subject.
     const end = direct.find(each => each.host === host && each.key === key)?.certificateEnd
     if (end !== undefined)
       return { host, chain: end === ofVip?.end ? ofVip : { subject: ofVip?.subject ?? '', end } }
@@ -99,14 +106,17 @@ function listOnDirectors(
  */
 export function ignoreExpiring(snapshot: Snapshot): Snapshot {
   const forgiveReport = (each: Report): Report => {
-    const rest = each.certificates?.withoutWarning
-    return rest === undefined ? each : { ...each, ...rest, observed: rest.observed }
+    // The check has also sent the result that it would have had if only an expired certificate counted.
+    const withoutWarning = each.certificates?.withoutWarning
+    return withoutWarning === undefined
+      ? each
+      : { ...each, ...withoutWarning, observed: withoutWarning.observed }
   }
   const forgiveAnswer = (each: DirectAnswer): DirectAnswer => {
-    const { problem, ...well } = each
+    const { problem, ...withoutProblem } = each
     const isWarning: boolean = problem?.rule === 'certificate-expires' && !problem.doesHurt
     // Keep a warning without an expiry date, because listCertificates() could not report that certificate instead.
-    return isWarning && each.certificateEnd !== undefined ? well : each
+    return isWarning && each.certificateEnd !== undefined ? withoutProblem : each
   }
   const { websites } = snapshot
   const hasExpiring = websites?.visits.some(({ answer }) => answer && isExpiring(answer, answer.time))

@@ -91,7 +91,7 @@ export interface TakenSnapshot {
   readonly cluster?: Cluster | undefined
 }
 
-/** Builds the model of a snapshot. `states` come from --state. */
+/** Builds the model of a snapshot. `states` come from --state, and override those that the snapshot has saved. */
 export function makeCluster(taken: Snapshot, states: ReadonlyMap<string, State> = new Map()): Cluster {
   const saved = (taken.states ?? []).map(({ rule, state }) => [rule, state] as const)
   return withSharedCauses(buildCluster(taken, new Map([...saved, ...states])))
@@ -151,7 +151,10 @@ function buildCluster(taken: Snapshot, chosen: ReadonlyMap<string, State>): Clus
   }
 }
 
-/** Returns the result of each check. It keeps its state, unless the cluster has interpreted one of its findings in another way. */
+/**
+ * Returns the result of each check. It keeps its state, unless the cluster has interpreted one of its findings in another way.
+ * `reported` are the findings as each check has sent them, and `interpreted` is what the rules of the cluster have made of them.
+ */
 function rateResults({ snapshot, findings }: Facts, evaluated: readonly Problem[]): Report[] {
   const reported = Map.groupBy(findings, ({ report }) => report)
   const interpreted = Map.groupBy(evaluated, ({ report }) => report)
@@ -171,7 +174,10 @@ export function withoutBriefFailures(cluster: Cluster): Cluster {
   return withSharedCauses({ ...cluster, ...groupByCause(lasting, cluster), brief })
 }
 
-/** True if the snapshot has the configuration of the directors, which predictions need. A snapshot of one host has none. */
+/**
+ * True if the snapshot has the configuration of the directors, which predictions need. A snapshot of one host has none.
+ * A director counts if it has sent a `description`, has a `copy` of its file here, or was asked in vain (`silence`).
+ */
 export function hasConfiguration({ directors }: Cluster): boolean {
   return directors.some(({ description, copy, silence }) => (description ?? copy ?? silence) !== undefined)
 }

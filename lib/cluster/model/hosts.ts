@@ -19,13 +19,17 @@ import {
   type ObservedInstance,
 } from './parts.ts'
 
-/** A report is the result of one check. A view is what an agent has sent about its host, so a silent host has none. */
+/**
+ * Returns each configured director and real server with what this run has observed. An `Observation` of undefined is unknown.
+ * A report is the result of one check. A view is what an agent has sent about its host, so a silent host has none.
+ */
 export function listHosts(
   snapshot: Snapshot,
   findVip: ClusterParts['findVip'],
 ): Pick<ClusterParts, 'directors' | 'realServers'> {
   const { layout, planned = [] } = snapshot
   const reportsOf = Map.groupBy(snapshot.reports, ({ host }) => host)
+  // The list is reversed so that the first view of a host wins.
   const views = new Map(snapshot.views.toReversed().map(view => [view.host, view]))
   const makeHost = (named: NamedHost): ClusterRealServer => {
     const reports: readonly Report[] = reportsOf.get(named.name) ?? []
@@ -43,13 +47,13 @@ export function listHosts(
       ...readRealServer(reports.flatMap(({ observed }) => observed ?? [])),
     }
   }
-  const floating = (layout.floating ?? []).flatMap(({ address }) => findVip(address).holders)
+  const floatingOwners = (layout.floating ?? []).flatMap(({ address }) => findVip(address).holders)
   const makeDirector = (named: NamedHost): Director => {
     const { name } = named
     return {
       ...makeHost(named),
       ...readConfiguration(name, snapshot),
-      ...readDirector(views.get(name), reportsOf.get(name) ?? [], floating.includes(name), snapshot),
+      ...readDirector(views.get(name), reportsOf.get(name) ?? [], floatingOwners.includes(name), snapshot),
     }
   }
   return { directors: layout.directors.map(makeDirector), realServers: layout.realServers.map(makeHost) }
@@ -89,6 +93,7 @@ function readDirector(
 ) {
   const { instances, table, kernel, history, clock = { ahead: 0, error: 0 } } = view ?? {}
   const { keepalivedRuns = true, failing = [], stuck = [], lostAdverts = [], ...facts } = joinFacts(reports)
+  // Without `instances`, it is unknown whether keepalived runs. A check only sends `keepalivedRuns` if it is false.
   const runs: boolean | undefined =
     instances && keepalivedRuns && instances.every(({ role }) => role !== 'stopped')
   const dropsIncomingAdverts: boolean = view !== undefined && listAdvertDrops(view, snapshot.views).length > 0
@@ -103,6 +108,7 @@ function readDirector(
     stoppers: readStoppingScripts(reports),
     stuck,
     lostAdverts: dropsIncomingAdverts ? [...lostAdverts, 'in' as const] : lostAdverts,
+    // A director without any instance does not use VRRP, so it always counts as active.
     isActive:
       holdsFloating || instances?.length === 0 || instances?.some(({ held }) => held.length > 0) === true,
     table: new Observation(table && new Map(table.map(row => [row.key, row]))),
@@ -136,6 +142,7 @@ function markFollower(
   leaderScripts: readonly string[],
 ): ObservedInstance {
   if (instance.role !== 'FAULT') return instance
+  // The failing trackers, according to the log (`standing`) and to the findings of the checks (`failing`).
   const reasons: string[] = namesOf([
     ...(instance.standing?.trackers ?? []).filter(({ state }) => state === 'fails'),
     ...failing.filter(({ instances }) => instances.includes(instance.name)),
@@ -149,7 +156,10 @@ export function findRole({ role, isFollower }: ObservedInstance): Instance['role
   return isFollower ? 'BACKUP' : role
 }
 
-/** Merges what the agent of a real server has observed. It checks each VIP in a call of its own. */
+/**
+ * Merges what the agent of a real server has observed. It checks each VIP in a call of its own.
+ * `elsewhere` counts the VIPs that are not on lo, but on another interface or redirected by a rule.
+ */
 function readRealServer(
   all: readonly ObservedFacts[],
 ): Pick<ClusterRealServer, 'listens' | 'usesGatewayVip' | 'binding' | 'hasVipsElsewhere'> {
@@ -166,7 +176,7 @@ function readRealServer(
   }
 }
 
-/** Returns whether a real server has the VIPs that it needs. Undefined if it needs none, or if that is unknown. */
+/** Compares how many VIPs a real server has (`bound`) and needs. Undefined if it needs none, or if that is unknown. */
 function findBinding(
   vips: readonly NonNullable<ObservedFacts['vips']>[],
 ): 'bound' | 'partly removed' | 'removed' | undefined {

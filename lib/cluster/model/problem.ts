@@ -90,7 +90,7 @@ export function findServedBy({ values: { role } }: Pick<Problem, 'values'>): Ser
   return role === 'proxy' ? 'backend' : 'director'
 }
 
-/** True if several connections to a service were tried, and all have failed. */
+/** True if several connections to a service were tried (`values.connections`), and all have failed. */
 export function isOutage({ shows, clients, values }: Problem): boolean {
   return shows === 'service' && clients === 'all fail' && Number(values.connections) > 1
 }
@@ -111,6 +111,7 @@ export function aboutOf({ about, host }: Problem): ProblemSubjects {
 /**
  * True if a problem affects clients. They use neither a standby, nor a real server that keepalived has removed.
  * `others` are the problems that may show such a removal.
+ * A removal only counts if it names this server, and the two problems do not name different services.
  */
 export function affectsClients(
   problem: Problem,
@@ -142,7 +143,7 @@ export function lacksPool(problem: Problem): boolean {
   return isEmptyPool(problem) && problem.values.role === 'standby'
 }
 
-/** True if a problem leaves a pool without a usable server. */
+/** True if a problem leaves a pool without a usable server. The rules of a proxy's backends (`of backend`) say so in `breaks`. */
 export function emptiesPool({ check, rule, shows }: Problem): boolean {
   return (
     shows === 'pool' ||
@@ -170,7 +171,7 @@ export function findBasis(problem: Problem): EvidenceBasis {
   return basis !== 'observed' && doClientsNotice(problem) ? 'inferred' : basis
 }
 
-/** True if the failures of real clients are too new for a notification. */
+/** True if the failures of real clients (`of traffic`) are too new for a notification. `lasted` is their duration in seconds. */
 export function isBrief({ rule, values: { lasted = minSecondsForNotification } }: Problem): boolean {
   return hasTrait(rule, 'of traffic') && lasted < minSecondsForNotification
 }

@@ -23,7 +23,11 @@ import { indexBranches, listTrees, readConfigured } from './trees.ts'
 
 type Finders = Pick<ClusterParts, 'directors' | 'realServers' | 'findDirector' | 'findVip' | 'leaderships'>
 
-/** A tree has the websites and pools of one balancer on one director. A branch is its part for one service. */
+/**
+ * Returns each configured service with its pools and test results, and the trees from which these pools come.
+ * A tree has the websites and pools of one balancer on one director. A branch is its part for one service.
+ * `snapshot.direct` has the responses of the directors at their own addresses, whereas `findDirect` finds those of real servers.
+ */
 export function makeServices(snapshot: Snapshot, finders: Finders): Pick<ClusterParts, 'services' | 'trees'> {
   const { layout, direct = [] } = snapshot
   const index = new AddressIndex(layout)
@@ -31,31 +35,33 @@ export function makeServices(snapshot: Snapshot, finders: Finders): Pick<Cluster
   const findDirect = (key: string): Service['findDirect'] => indexDirect(listResults(requests.get(key)))
   const trees: DirectorTree[] = listTrees(snapshot, { ...finders, index, findDirect })
   const listBranches = indexBranches(trees, finders.findDirector)
-  const answers = Map.groupBy(direct, ({ key }) => key)
+  const directAnswers = Map.groupBy(direct, ({ key }) => key)
   const replicas = Map.groupBy(snapshot.replicas ?? [], ({ service }) => service)
   const services = layout.services.map(configured => {
-    const own = requests.get(configured.key) ?? []
-    const results: RequestResult[] = listResults(own)
+    const reports = requests.get(configured.key) ?? []
+    const results: RequestResult[] = listResults(reports)
     const branches: ServiceBranch[] = listBranches(configured.key, finders.findVip(configured.vip))
     const { websites, pools } = branches[0] ?? readConfigured(configured, findDirect(configured.key), index)
-    const asked = results.filter(({ isUnconfirmed }) => !isUnconfirmed)
-    // A database follower may reject a request that needs the leader. That is no fault, so its response is omitted.
+    // `isUnconfirmed` marks a datagram that needs no response, and has got none.
+    const conclusive = results.filter(({ isUnconfirmed }) => !isUnconfirmed)
+    // A database follower may accept the connection (`answered`) and reject a request that needs the leader. That is no fault.
     const isRefusal = ({ host, problem }: DirectAnswer): boolean =>
       hasTrait(problem?.rule, 'answered') && isFollowerOf(configured.vip ?? '', host, finders.leaderships)
     const { holders } = finders.findVip(configured.vip)
+    // A database on a director only counts as a replica while another director is known to have the VIP.
     const isStandby = ({ name, isOnDirector }: Replica): boolean =>
       !isOnDirector || (holders.length > 0 && !holders.includes(name))
-    const ends = own.flatMap(({ certificateEnd }) => certificateEnd ?? [])
+    const ends = reports.flatMap(({ certificateEnd }) => certificateEnd ?? [])
     const service: Service = {
       ...configured,
       branches,
       websites,
       pools,
       findDirect: findDirect(configured.key),
-      test: asked.length > 0 ? 'asked' : own.length > 0 ? 'unconfirmed' : 'none',
-      answers: observeAnswers(own),
+      test: conclusive.length > 0 ? 'asked' : reports.length > 0 ? 'unconfirmed' : 'none',
+      answers: observeAnswers(reports),
       answersOn: host => findAnswerOn(host, service, finders),
-      direct: answers.get(configured.key)?.filter(each => !isRefusal(each)) ?? [],
+      direct: directAnswers.get(configured.key)?.filter(each => !isRefusal(each)) ?? [],
       replicas: replicas.get(configured.key)?.filter(isStandby) ?? [],
       responseSeconds: results.flatMap(({ seconds }) => seconds ?? [])[0],
       certificateEnd: ends.length === 0 ? undefined : Math.min(...ends),
@@ -65,6 +71,7 @@ export function makeServices(snapshot: Snapshot, finders: Finders): Pick<Cluster
   return { services, trees }
 }
 
+/** Returns the results of the test requests. A report without any gives one whose outcome (`answers`) is unknown. */
 function listResults(reports: readonly Report[] = []): RequestResult[] {
   return reports.flatMap(({ observed }) => observed?.requests ?? [{ servers: [] }])
 }
@@ -76,6 +83,7 @@ export function observeAnswers(reports: readonly Report[] | undefined): Observat
   return new Observation((asked.length > 0 && asked.every(({ answers }) => answers)) || undefined)
 }
 
+/** Returns a function that finds the direct request to a real server. Port 0 matches any port, and a failure wins. */
 function indexDirect(results: readonly RequestResult[]): Service['findDirect'] {
   const byAddress = Map.groupBy(
     results.flatMap(({ servers }) => servers),
@@ -91,21 +99,34 @@ function indexDirect(results: readonly RequestResult[]): Service['findDirect'] {
  * Returns whether a service works on one director. For a standby, that follows from a request to its own address.
  * A program may treat that address differently from the VIP, so an error only counts if the VIP owner does not give the same one
  * at its own address, or if the VIP fails too.
+ * `socket` is what its agent has seen: `open`, `forwarded` by the firewall, or `not started` by its notify
+ * script.
  */
 function findAnswerOn(host: string, service: Service, { findDirector, findVip }: Finders): Observation {
   const { holders } = findVip(service.vip)
   if (holders.includes(host)) return service.answers
-  const own = service.direct.find(each => each.host === host)
-  const seen = findDirector(host)?.sockets.find(({ key }) => key === service.key)
+  const ownAnswer = service.direct.find(each => each.host === host)
+  const localService = findDirector(host)?.sockets.find(({ key }) => key === service.key)
   const ofVipOwner = service.direct.find(each => holders.includes(each.host))
   // Unless the socket of the service listens on this address too, another program answers there, such as a local backend.
-  const isOfService = seen === undefined || seen.socket === 'open' || seen.socket === 'forwarded'
-  const isStandby = holders.length > 0 || (seen !== undefined && service.answers.or(false))
+  const isOfService =
+    localService === undefined || localService.socket === 'open' || localService.socket === 'forwarded'
+  // If no agent reports the VIP, a working service shows that some other director has it.
+  const isStandby = holders.length > 0 || (localService !== undefined && service.answers.or(false))
   const judge = (): boolean | undefined => {
-    if (own === undefined || !isStandby || seen?.isHeld || seen?.socket === 'not started') return undefined
-    if (own.problem === undefined) return isOfService || undefined
+    if (
+      ownAnswer === undefined ||
+      !isStandby ||
+      localService?.isHeld ||
+      localService?.socket === 'not started'
+    )
+      return undefined
+    if (ownAnswer.problem === undefined) return isOfService || undefined
+    // Without a response of the VIP owner to compare with, the error only counts if the socket of the service is open here.
     const isOnlyHere =
-      ofVipOwner === undefined ? seen?.socket === 'open' : ofVipOwner.problem?.rule !== own.problem.rule
+      ofVipOwner === undefined
+        ? localService?.socket === 'open'
+        : ofVipOwner.problem?.rule !== ownAnswer.problem.rule
     return isOnlyHere || (isOfService && !service.answers.or(true)) ? false : undefined
   }
   return new Observation(judge())

@@ -33,7 +33,7 @@ function selectActive(parts: ClusterParts): DirectorTree[] {
   })
 }
 
-/** Returns the traffic of a pool from its best source: its own, or that of each of its servers. */
+/** Returns the traffic of a pool: its own, or that of each of its servers. chooseTraffic() prefers a log, then counters. */
 export function listPoolTraffic({ traffic, servers }: Pool): Traffic[] {
   const ofServers: Traffic[] = servers.flatMap(server => server.traffic ?? [])
   const best: Traffic | undefined = chooseTraffic([...(traffic ?? []), ...ofServers])
@@ -71,17 +71,17 @@ export function listTreeTraffic({ traffic, websites, pools }: DirectorTree): Ser
   if (whole === undefined) return mergeServiceTraffic(ofPools)
   // The total covers the parts that have traffic of their own, because some ports may have no log.
   // If no part has any, it covers all websites whose HTTP the proxy sees: `tls` is only passed through.
-  const known = [...websites, ...pools].filter(each => each.traffic !== undefined)
+  const withOwnTraffic = [...websites, ...pools].filter(each => each.traffic !== undefined)
   const parts =
-    known.length > 0
-      ? known
+    withOwnTraffic.length > 0
+      ? withOwnTraffic
       : websites.filter(({ access }) => access?.some(access => access.protocol !== 'tls'))
   // A pool that only shows connections is not in the total.
-  const others: ServiceTraffic[] = ofPools.filter(each => each.traffic.source === 'connections')
-  const unseen = new Set(others.flatMap(({ services }) => services))
+  const connectionsOnly: ServiceTraffic[] = ofPools.filter(each => each.traffic.source === 'connections')
+  const outsideTotal = new Set(connectionsOnly.flatMap(({ services }) => services))
   return [
-    { services: parts.flatMap(part => part.services).filter(key => !unseen.has(key)), traffic: whole },
-    ...others,
+    { services: parts.flatMap(part => part.services).filter(key => !outsideTotal.has(key)), traffic: whole },
+    ...connectionsOnly,
   ]
 }
 
@@ -95,6 +95,7 @@ export function findTrafficThresholds(
   ...places: readonly (readonly string[])[]
 ): TrafficLimits | undefined {
   if (settings.length === 0) return defaultLimits
+  // `of` is the name that a setting applies to, and undefined for the whole cluster.
   const levels: TrafficSetting[][] = [...places, [undefined]].map((names: readonly (string | undefined)[]) =>
     settings.filter(({ of }) => names.includes(of)),
   )
@@ -103,6 +104,7 @@ export function findTrafficThresholds(
     const given = levels.map(own => own.flatMap(each => each[key] ?? [])).find(({ length }) => length > 0)
     return given && Math.max(...given)
   }
+  // Both thresholds are shares from 0 to 1. A default gives way, so that `warning` never exceeds `critical`.
   const critical: number | undefined = find('critical')
   const warning: number = find('warning') ?? Math.min(defaultLimits.warning, critical ?? 1)
   return { warning, critical: Math.max(warning, critical ?? defaultLimits.critical), slowMs: find('slowMs') }

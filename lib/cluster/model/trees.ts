@@ -30,6 +30,7 @@ interface Sources extends Pick<ClusterParts, 'directors' | 'realServers'> {
   readonly findDirect: (key: string) => Service['findDirect']
 }
 
+/** Returns the trees of all directors: that of IPVS if its table is known, and one for each proxy with websites or pools. */
 export function listTrees(snapshot: Snapshot, sources: Sources): DirectorTree[] {
   const findHost = indexHosts(snapshot, sources)
   return sources.directors.flatMap(director => {
@@ -49,7 +50,10 @@ export function listTrees(snapshot: Snapshot, sources: Sources): DirectorTree[] 
   })
 }
 
-/** Returns a function that finds the host of a server address. Each director has its own loopback and its own sockets. */
+/**
+ * Returns a function that finds the host of a server address. Each director has its own loopback and its own sockets.
+ * It prefers the director that asks, then another director, then a real server. An unknown address stands for itself.
+ */
 function indexHosts(
   { views }: Snapshot,
   { directors, realServers }: Sources,
@@ -67,6 +71,7 @@ function indexHosts(
   return (address, director) => {
     const { host } = splitAddress(address)
     if (host === undefined || host === 'localhost' || isLoopbackAddress(host)) return director
+    // A host name also matches by its first label: `lvs1.example.com` is `lvs1`.
     const same =
       owners.get(host) ?? (parseAddress(host) === undefined ? owners.get(host.split('.')[0]) : undefined)
     return (same?.find(({ name }) => name === director) ?? same?.[0])?.name ?? hosts.get(host) ?? host
@@ -83,17 +88,20 @@ function readIpvs(
 ): DirectorTree[] {
   const table = director.table.or(undefined)
   if (table === undefined) return []
-  const loads = view?.kernel?.services
+  const connections = view?.kernel?.services
   // The established connections of each virtual server. The agent omits the virtual servers that have none.
-  const open = loads && new Map(loads.map(load => [load.key, load.open]))
+  const open = connections && new Map(connections.map(load => [load.key, load.open]))
   const counters = new Map(view?.counters?.map(counter => [counter.key, counter]))
-  const traffic = Map.groupBy(
+  // `forwarded` comes from the connection list of IPVS, and `timings` from the direct test requests to the real servers.
+  const trafficByServer = Map.groupBy(
     [...(view?.forwarded ?? []), ...timings],
     each => `${each.service} ${each.server}`,
   )
   const facts: ObservedFacts = joinFacts(reports)
+  // The real servers that work, but fail a health check for another database role, each as `SERVICE ADDRESS:PORT`.
   const withOtherRole = new Set(facts.withOtherRole)
   const configured = new Map(services.map(service => [service.key, service]))
+  // Only a service of IPVS has a `scheduler`.
   const keys = new Set([
     ...services.flatMap(({ key, scheduler }) => (scheduler === undefined ? [] : key)),
     ...table.keys(),
@@ -104,13 +112,13 @@ function readIpvs(
       scheduler: configured.get(key)?.scheduler,
       configured: configured.get(key)?.servers ?? [],
       row: table.get(key) ?? 'missing',
-      hasEntries: loads !== undefined || facts.countsConnections === true,
+      hasEntries: connections !== undefined || facts.countsConnections === true,
       open: open && (open.get(key) ?? []),
       totals: counters.get(key)?.connections,
       forwarded: counters.get(key)?.traffic,
       hasOtherRole: endpoint => withOtherRole.has(`${key} ${endpoint}`),
       findDirect: findDirect(key),
-      findTraffic: endpoint => traffic.get(`${key} ${endpoint}`)?.flatMap(each => each.traffic),
+      findTraffic: endpoint => trafficByServer.get(`${key} ${endpoint}`)?.flatMap(each => each.traffic),
       nameOf: address => index.nameOf(address),
     }),
   )
@@ -148,11 +156,13 @@ export function indexBranches(
     pools: groupByService(tree.pools),
   }))
   return (key, { holders, instances }) => {
-    const isBusy = (director: string): boolean => findDirector(director)?.isActive === true
+    const isActiveDirector = (director: string): boolean => findDirector(director)?.isActive === true
     const rankOf = ({ director }: ServiceBranch): number =>
-      holders.includes(director) ? 0 : isBusy(director) ? 1 : 2
+      holders.includes(director) ? 0 : isActiveDirector(director) ? 1 : 2
     const branches = indexed.flatMap(({ tree, websites, pools }): ServiceBranch | [] => {
-      const isActive: boolean = instances.size > 0 ? holders.includes(tree.director) : isBusy(tree.director)
+      // If the VIP belongs to a VRRP instance, only its holders have the clients. Otherwise each active director does.
+      const isActive: boolean =
+        instances.size > 0 ? holders.includes(tree.director) : isActiveDirector(tree.director)
       const own = { websites: websites.get(key) ?? [], pools: pools.get(key) ?? [] }
       return own.websites.length + own.pools.length === 0 ? [] : { ...tree, ...own, isActive }
     })
@@ -174,29 +184,31 @@ export function listMissingWebsites(
   standby: string,
   directors: readonly Director[],
 ): string[] {
-  const now: ServiceBranch | undefined = branches.find(({ isActive }) => isActive)
-  const next: ServiceBranch | undefined = branches.find(({ director }) => director === standby)
-  if (now === undefined || next === undefined || now === next) return []
-  const known = new Map<string, WebsiteRoute[]>()
-  for (const { names, routes } of next.websites)
-    for (const name of names) known.getOrInsert(name, []).push(...routes.filter(({ pool }) => pool))
+  const activeBranch: ServiceBranch | undefined = branches.find(({ isActive }) => isActive)
+  const standbyBranch: ServiceBranch | undefined = branches.find(({ director }) => director === standby)
+  if (activeBranch === undefined || standbyBranch === undefined || activeBranch === standbyBranch) return []
+  const standbyRoutes = new Map<string, WebsiteRoute[]>()
+  for (const { names, routes } of standbyBranch.websites)
+    for (const name of names) standbyRoutes.getOrInsert(name, []).push(...routes.filter(({ pool }) => pool))
   const forAnyName = new Set(
-    listPoolNames(next.websites.filter(({ names, isDefault }) => names.length === 0 || isDefault)),
+    listPoolNames(standbyBranch.websites.filter(({ names, isDefault }) => names.length === 0 || isDefault)),
   )
-  const working = new Set(now.pools.flatMap(pool => (hasServer(pool) === 'no' ? [] : pool.name)))
+  const working = new Set(activeBranch.pools.flatMap(pool => (hasServer(pool) === 'no' ? [] : pool.name)))
   // A website that is named after a director may exist only there, so it is not missing.
-  const isOwn = (name: string): boolean =>
+  const namesDirector = (name: string): boolean =>
     directors.some(director => director.name.split('.')[0] === name.split('.')[0])
-  const missing = now.websites.flatMap(({ names, routes }) => {
+  const missing = activeBranch.websites.flatMap(({ names, routes }) => {
     const [name] = names
-    if (name === undefined || names.some(isOwn)) return []
-    const there: WebsiteRoute[] | undefined = names.map(name => known.get(name)).find(Boolean)
+    if (name === undefined || names.some(namesDirector)) return []
+    const routesThere: WebsiteRoute[] | undefined = names.map(name => standbyRoutes.get(name)).find(Boolean)
+    // A route with a working pool is lost unless the standby has a route with the same pool or path for that name.
+    // If the standby does not know the name, its default website may still lead to the pool.
     const lost: WebsiteRoute[] = routes.filter(
       ({ path, pool = '' }) =>
         working.has(pool) &&
-        !(there?.some(route => route.pool === pool || route.path === path) ?? forAnyName.has(pool)),
+        !(routesThere?.some(route => route.pool === pool || route.path === path) ?? forAnyName.has(pool)),
     )
-    return lost.map(({ path = '' }) => (there === undefined ? name : name + path))
+    return lost.map(({ path = '' }) => (routesThere === undefined ? name : name + path))
   })
   return uniq(missing)
 }

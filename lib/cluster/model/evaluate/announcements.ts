@@ -38,9 +38,12 @@ export function judgeAnnouncements(facts: Facts): Problem[] {
     ({ vip, holder }) => holder !== undefined && holder === findVipOwner(facts.findVip(vip)),
   )
   // A routed VIP lies outside the networks of its director, so it needs no ARP entry.
-  const seen = new Set([...neighbours.map(({ vip }) => vip), ...views.flatMap(({ routed = [] }) => routed)])
-  const unseen = facts.vips.filter(
-    vip => !seen.has(vip.address) && findVipOwner(vip) && isVipSilent(vip.address, snapshot),
+  const withEntryOrRouted = new Set([
+    ...neighbours.map(({ vip }) => vip),
+    ...views.flatMap(({ routed = [] }) => routed),
+  ])
+  const silentWithoutEntry = facts.vips.filter(
+    vip => !withEntryOrRouted.has(vip.address) && findVipOwner(vip) && isVipSilent(vip.address, snapshot),
   )
   return facts.directors.flatMap(vipOwner =>
     [
@@ -49,7 +52,7 @@ export function judgeAnnouncements(facts: Facts): Problem[] {
         vipOwner,
       ),
       ...guessSplit(
-        unseen.filter(vip => findVipOwner(vip) === vipOwner.name),
+        silentWithoutEntry.filter(vip => findVipOwner(vip) === vipOwner.name),
         vipOwner,
         snapshot,
       ),
@@ -78,11 +81,12 @@ function reportStale(entries: readonly VipNeighbour[], vipOwner: Director): Find
 function guessSplit(vips: readonly Vip[], vipOwner: Director, { began }: Snapshot): Finding[] {
   const splits = vips.flatMap(({ address, instances }) => {
     const since: number | undefined = instances.get(vipOwner.name)?.past?.master?.since
-    const age: number = since === undefined ? 0 : (began + vipOwner.clock.ahead - since) / 1000
+    // How long the VIP owner has been MASTER. `since` is on its own clock. If that is unknown, 0 lets no director match.
+    const masterSeconds: number = since === undefined ? 0 : (began + vipOwner.clock.ahead - since) / 1000
     return [...instances].flatMap(([other, { past }]) =>
       other !== vipOwner.name &&
       past?.idle?.isExact &&
-      past.idle.seconds < Math.min(age - maxHandoverSeconds, maxEntrySeconds)
+      past.idle.seconds < Math.min(masterSeconds - maxHandoverSeconds, maxEntrySeconds)
         ? { address, other, seconds: past.idle.seconds }
         : [],
     )
@@ -123,7 +127,7 @@ function adviseAnnouncement(
   const findDevice = (vip: string): string | undefined =>
     devices.get(vip) ?? (second === undefined ? only : undefined)
   const vips: string[] = uniq([...failing, ...moved])
-  const lasting: Action = {
+  const permanentFix: Action = {
     ...elsewhere(
       fix('Add vrrp_garp_master_refresh 60 to global_defs on all directors, and reload keepalived'),
     ),
@@ -133,13 +137,13 @@ function adviseAnnouncement(
   if (vips.some(vip => familyOf(vip) === 6 || findDevice(vip) === undefined)) {
     const restart = (host: string): Action =>
       fix(`Restart keepalived on ${host}, so that the next MASTER announces the VIPs`, daemon.restart)
-    return [...fitToDirectors([{ host: name, manager }], restart), lasting]
+    return [...fitToDirectors([{ host: name, manager }], restart), permanentFix]
   }
   const commands: string[] = [...Map.groupBy(vips, findDevice)].map(([device = '', same]) =>
     repeatFor(same.map(quoteWord), vip => `arping -U -c 2 -I ${quoteWord(device)} ${vip}`),
   )
   return [
     elsewhere(fix(`Send gratuitous ARP on ${name}, for all routers and clients`, commands.join('; '))),
-    lasting,
+    permanentFix,
   ]
 }

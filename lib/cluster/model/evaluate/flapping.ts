@@ -37,6 +37,8 @@ export const flappingHandlers: RuleHandlers = { flapping: { isDuplicate: isFlapp
 /**
  * Reports flapping on the director that causes it.
  * Each director reports that its roles come and go, but the cause is in only one of their logs.
+ * It takes the instance with most role changes, counts the causes in the logs of all its directors, and returns one problem for
+ * the `main` cause. That problem has no `report`, and replaces the findings of the single directors.
  */
 export function judgeFlapping(facts: Facts): Problem[] {
   // `values.window` is the period in which the check has counted the role changes, such as `10 min`.
@@ -55,7 +57,7 @@ export function judgeFlapping(facts: Facts): Problem[] {
   const areAllKnown = facts.directors.every(({ name }) => partners.get(name)?.past !== undefined)
   const allDirectors = areAllKnown ? [...partners.keys()] : []
   const rest = causes.slice(1).map(cause => formatPhrase(describe(cause, allDirectors, cause.host)))
-  // With the placeholder, the sentence needs no `on lvs1,` before it.
+  // With the placeholder, the sentence needs no `on lvs1,` before it. The empty first clause gives the others their separator.
   const why = say`${describe(main, allDirectors, placeholder('host', main.host))}${joinClauses(['', ...rest])}`
   const { changes, window } = busiest.values
   const text = say`${why}, so ${name} changed its role ${`${changes} times within ${window}`}`
@@ -79,10 +81,10 @@ export function judgeFlapping(facts: Facts): Problem[] {
     instances: about.instances && new Set(about.instances),
     interfaces: about.interfaces && new Set(about.interfaces),
     trackers: about.trackers && new Set(about.trackers),
-    // A present fault of another director is not the cause of what this log shows.
+    // `instance` limits the possible causes to the problems of this director. A fault of another one cannot explain this log.
     shows: isLink || isTracker || main.kind === 'stop' ? 'instance' : busiest.shows,
     values: { ...busiest.values, cause: main.kind },
-    // The other logs have been read already.
+    // The further advice for missing adverts is to read the logs of the other directors. If all are known, the network remains.
     actions: main.kind === 'no adverts' && areAllKnown ? [...advice.slice(0, 1), checkSwitch] : advice,
     explains: (busiest.explains ?? []).concat(logErrorsOf.get(main.kind) ?? []),
   }
@@ -91,6 +93,7 @@ export function judgeFlapping(facts: Facts): Problem[] {
 
 const checkSwitch = elsewhere(inspect('Check the firewalls and the switch between the directors'))
 
+/** Returns the events that began role changes of an instance on any director, without those that only follow from another one. */
 export function listRootDisturbances(host: string, instance: string, parts: ClusterParts): HostDisturbance[] {
   return listRoots(findPartners(host, instance, parts))
 }
@@ -116,22 +119,23 @@ function findPartners(
 
 /**
  * Returns the disturbances that no log of another director explains, oldest first. `seconds` and `ended` are ages, so a larger
- * number is earlier. Missing or lower adverts are `foreign`: their cause lies on another host, or in the network.
+ * number is earlier. `upsets` are the events that began role changes. Missing or lower adverts have an external cause.
  */
 function listRoots(partners: ReadonlyMap<string, Instance>): HostDisturbance[] {
   const all = [...partners].flatMap(([host, { past }]) =>
     (past?.upsets ?? []).map(upset => ({ ...upset, host })),
   )
   const isLocalCause = ({ kind }: RoleDisruption): boolean => !externalCauseKinds.includes(kind)
-  // True if a cause precedes the effect on another director. keepalived only logs a stall or a crash when it is over.
+  // True if a cause precedes the effect on another director, by at most `maxTakeoverSeconds`.
+  // keepalived only logs a stall or a crash when it is over, so these only have to precede the end of the effect.
   const doesExplain = (cause: HostDisturbance, effect: HostDisturbance): boolean =>
     cause.host !== effect.host &&
     cause.seconds <= effect.seconds + maxTakeoverSeconds &&
     cause.seconds >= (['stall', 'crash'].includes(cause.kind) ? effect.ended : effect.seconds) - slackSeconds
-  const own = all.filter(isLocalCause)
-  const foreign = all.filter(each => !isLocalCause(each) && !own.some(cause => doesExplain(cause, each)))
-  // A `lower advert` is only the echo of a change elsewhere. It counts if no log has a local cause, which may be too old.
-  const roots = [...own, ...foreign.filter(({ kind }) => kind !== 'lower advert' || own.length === 0)]
+  const local = all.filter(isLocalCause)
+  const external = all.filter(each => !isLocalCause(each) && !local.some(cause => doesExplain(cause, each)))
+  // A `lower advert` is only the echo of a change elsewhere. It only counts if the logs show no local cause at all.
+  const roots = [...local, ...external.filter(({ kind }) => kind !== 'lower advert' || local.length === 0)]
   return roots.toSorted((one, other) => other.seconds - one.seconds)
 }
 
@@ -142,6 +146,7 @@ function describe(
   host: Phrase,
 ): Phrase {
   const others = allDirectors.filter(name => name !== cause.host)
+  // Without a text and a count, describeCause() only writes the detail in brackets, which belongs after the host.
   const end = describeCause({ ...cause, text: '', times: undefined, detail })
   if (cause.kind !== 'no adverts' || others.length !== 1) return say`${describeCause(cause)} on ${host}${end}`
   return say`${host} ${describeCause({ ...cause, text: `missed the adverts of ${joinWords(others)}` })}${end}`

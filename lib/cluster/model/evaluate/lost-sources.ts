@@ -26,6 +26,7 @@ export const sourceHandlers: RuleHandlers = { 'source-lost': { isDuplicate: isIm
  */
 export function judgeLostSources(facts: Facts): Problem[] {
   const { trafficSettings = [] } = facts.snapshot
+  // True if the site file turns off the traffic thresholds for the whole cluster, and turns them on for no part of it.
   const ignoresTraffic: boolean =
     findTrafficThresholds(trafficSettings) === undefined && trafficSettings.every(({ isOff }) => isOff)
   const failing: FailingSource[] = listFailingSources(facts).filter(
@@ -60,18 +61,19 @@ export function listUnseenServices(facts: Facts): Set<string> {
 /**
  * Returns the services whose alarm was based on this source, unless its host is down, is a real server in maintenance, or is a
  * director that the VIP has left.
+ * `alarms` has the keys of the services whose failures the source has shown in its last good run.
  */
 function listUnproven({ source, occurrence: { alarms = [] } }: FailingSource, facts: Facts): Service[] {
   const host = facts.findDirector(source.host) ?? findNamed(facts.realServers, source.host)
-  const isServer: boolean = facts.findDirector(source.host) === undefined
-  if (!host?.isUp.or(true) || (isServer && host.isPlanned)) return []
+  const isRealServer: boolean = facts.findDirector(source.host) === undefined
+  if (!host?.isUp.or(true) || (isRealServer && host.isPlanned)) return []
   const hasMoved = ({ vip }: Service): boolean => {
     const vipOwners: readonly string[] = vip === undefined ? [] : facts.findVip(vip).holders
     return vipOwners.length > 0 && !vipOwners.includes(source.host)
   }
   return alarms
     .flatMap(key => facts.index.findServices(key))
-    .filter(service => isServer || !hasMoved(service))
+    .filter(service => isRealServer || !hasMoved(service))
 }
 
 function reportLoss({ source }: FailingSource, facts: Facts): Problem {
@@ -106,6 +108,7 @@ function reportDoubt(failing: FailingSource, facts: Facts): Problem {
 /**
  * True if a test request fails for each service of a lost source.
  * The doubt after a lost source only keeps an alarm from ending, and a failing request does the same.
+ * Only a doubt has the place `service`, so a plain loss is never a duplicate.
  */
 function isImpactStillSeen({ place, services = new Set() }: Problem, all: readonly Problem[]): boolean {
   const seen: Problem[] = all.filter(

@@ -45,6 +45,8 @@ export function judgeMovedAddresses(facts: Facts): Problem[] {
 /**
  * Compares where a floating address is with who is MASTER of its instance.
  * `bound` is from the site file, and says which directors should have the address on an interface: the `master`, `all` or `none`.
+ * The first case that applies decides: several MASTERs; `bound` is not `master`; no director has the address; several have it;
+ * one has it that is not MASTER. A `case` selects a milder state from the table of the rule.
  */
 function judgeFloating(floating: FloatingAddress, facts: Facts): Problem[] {
   const { address, bound } = floating
@@ -61,7 +63,7 @@ function judgeFloating(floating: FloatingAddress, facts: Facts): Problem[] {
   const [master] = masters
   const instance = states[0]?.instance
   if (instance === undefined) return []
-  const named = `the floating address ${address}`
+  const addressPhrase = `the floating address ${address}`
   const about = { vips: [address], instances: [instance.name] }
   const values = { holders: having.join(' '), masters: masters.join(' ') }
   const misplaced = (
@@ -72,18 +74,18 @@ function judgeFloating(floating: FloatingAddress, facts: Facts): Problem[] {
   const rerun = elsewhere(
     fix(`Run the notify script by hand on ${master ?? 'the MASTER'}, and read its errors`),
   )
-  const isMaster = say`${thisHost} is MASTER of ${instance.name}`
+  const masterPhrase = say`${thisHost} is MASTER of ${instance.name}`
 
   if (master !== undefined && masters.length > 1) {
     // If the instance has VIPs of its own, the rule `split-brain` reports the two MASTERs.
     if (instance.held.length + instance.notHeld.length > 0) return []
-    const text = say`${isMaster}, but so ${masters.length > 2 ? 'are' : 'is'} ${joinWords(masters.slice(1))}`
+    const text = say`${masterPhrase}, but so ${masters.length > 2 ? 'are' : 'is'} ${joinWords(masters.slice(1))}`
     return misplaced(master, text, { variant: 'two-masters', clients: 'some fail', actions: [checkAdverts] })
   }
   if (bound === 'none') return []
   if (bound === 'all')
     return lacking.flatMap(host =>
-      misplaced(host, say`${thisHost} does not have ${named}, which all directors need`, {
+      misplaced(host, say`${thisHost} does not have ${addressPhrase}, which all directors need`, {
         ...(host === master
           ? { variant: 'missing', clients: 'all fail' }
           : { case: 'if clients may still reach it' }),
@@ -96,41 +98,49 @@ function judgeFloating(floating: FloatingAddress, facts: Facts): Problem[] {
   if (holder === undefined) {
     // Without a MASTER, the problems of the instance are the cause.
     if (master === undefined || !lacking.includes(master)) return []
-    const text = say`${isMaster}, but ${isCertain ? 'no director has' : 'does not have'} ${named}, which a script should move there`
+    const text = say`${masterPhrase}, but ${isCertain ? 'no director has' : 'does not have'} ${addressPhrase}, which a script should move there`
     const actions = [
       rerun,
       elsewhere(fix('If no director needs it on an interface, write bound: none in the site file')),
     ]
     return misplaced(master, text, { variant: 'missing', clients: 'all fail', actions })
   }
-  const wrong = having.filter(host => host !== master)
+  const wrongHolders = having.filter(host => host !== master)
   if (second !== undefined) {
-    const text = say`${thisHost} has ${named}, but so ${having.length > 2 ? 'do' : 'does'} ${joinWords(having.filter(host => host !== wrong[0]))}${master === undefined ? '' : `, and only ${master} is MASTER`}`
+    const text = say`${thisHost} has ${addressPhrase}, but so ${having.length > 2 ? 'do' : 'does'} ${joinWords(having.filter(host => host !== wrongHolders[0]))}${master === undefined ? '' : `, and only ${master} is MASTER`}`
     const actions = [
       fix(
-        `Remove ${address} from ${master === undefined ? 'each director that is not MASTER' : joinWords(wrong)}`,
+        `Remove ${address} from ${master === undefined ? 'each director that is not MASTER' : joinWords(wrongHolders)}`,
       ),
       fix('If all directors have it on purpose, write bound: all in the site file'),
     ].map(elsewhere)
-    return misplaced(wrong[0] ?? holder, text, { variant: 'doubled', clients: 'unknown', actions })
+    return misplaced(wrongHolders[0] ?? holder, text, { variant: 'doubled', clients: 'unknown', actions })
   }
-  if (wrong.length === 0 || states.some(state => state.host === holder && state.instance.role === 'unknown'))
+  // One director has the address. That is right if it is the MASTER, and may be right if its role is unknown.
+  if (
+    wrongHolders.length === 0 ||
+    states.some(state => state.host === holder && state.instance.role === 'unknown')
+  )
     return []
   if (master === undefined) {
     const actions = fitToDirectors(
       views.filter(({ host }) => host === holder),
       name => inspect(`Find out on ${name} why it is not MASTER`, daemon.log('-n 50')),
     )
-    const text = say`${thisHost} has ${named}, but is not MASTER of ${instance.name}`
+    const text = say`${thisHost} has ${addressPhrase}, but is not MASTER of ${instance.name}`
     return misplaced(holder, text, { variant: 'no-master', case: 'if clients may still reach it', actions })
   }
-  return misplaced(master, say`${isMaster}, but no script has moved ${named} there: it is on ${holder}`, {
-    case: 'if clients may still reach it',
-    actions: [
-      rerun,
-      elsewhere(fix(`Remove ${address} from ${holder}. This cuts off the clients that reach it there`)),
-    ],
-  })
+  return misplaced(
+    master,
+    say`${masterPhrase}, but no script has moved ${addressPhrase} there: it is on ${holder}`,
+    {
+      case: 'if clients may still reach it',
+      actions: [
+        rerun,
+        elsewhere(fix(`Remove ${address} from ${holder}. This cuts off the clients that reach it there`)),
+      ],
+    },
+  )
 }
 
 /**
@@ -141,16 +151,17 @@ function judgeRoute({ address: vip, holders, floating }: Vip, facts: Facts): Pro
   const { reports, views } = facts.snapshot
   const [holder, second] = holders
   if (holder === undefined || second !== undefined) return []
-  const services = reports.filter(({ host, check }) => host === vip && check === 'check_vip_service')
+  const requests = reports.filter(({ host, check }) => host === vip && check === 'check_vip_service')
   const isRefused = (each: Report) => findOutage(each)?.values?.reason === 'refused'
-  // Such an address does not leave the former MASTER. With a stale route, that director refuses instead of being silent.
+  // An address that all directors have, or none, does not leave the former MASTER. With a stale route, that director refuses
+  // instead of being silent. So refusals count too, if the owner listens on all its ports.
   const isEverywhere = floating !== undefined && floating.bound !== 'master'
   const sockets = views.flatMap(({ host, services = [] }) => (host === holder ? services : []))
   const isListening =
     sockets.length > 0 && sockets.every(({ socket }) => socket === 'open' || socket === 'VIP only')
-  const isElsewhere = isEverywhere && isListening && services.every(isRefused)
+  const isRefusedElsewhere = isEverywhere && isListening && requests.every(isRefused)
   // A failed ping alone is not enough, because a firewall that only drops ping is common.
-  if (services.length === 0 || !(isVipSilent(vip, { reports }) || isElsewhere)) return []
+  if (requests.length === 0 || !(isVipSilent(vip, { reports }) || isRefusedElsewhere)) return []
   const role = isEverywhere ? 'is the MASTER for' : 'has'
   const text = say`${thisHost} ${role} ${vip}, but does not seem to get its packets: the network may not route them to ${holder}`
   const actions = [
@@ -160,6 +171,7 @@ function judgeRoute({ address: vip, holders, floating }: Vip, facts: Facts): Pro
   return [toProblem(holder, report('vip-not-routed', text, { about: { vips: [vip] }, actions }), facts)]
 }
 
+/** Returns the problem of a report that shows no response to ping, or that all connections fail. */
 function findOutage({ check, problems }: Report): SentProblem | undefined {
   return problems.find(problem =>
     check === 'check_vip_ping'
@@ -182,6 +194,7 @@ export function isVipSilent(vip: string, { reports }: Pick<Snapshot, 'reports'>)
 /**
  * True for a problem of a director that may explain its unreachable VIP.
  * The routers are only suspects if it has no such problem.
+ * Another `guess` does not count, nor does a problem that only the traffic of clients shows: neither names a cause.
  */
 function isSuspect({ rule, state, clients, traffic }: Problem): boolean {
   if (hasTrait(rule, 'guess') || traffic !== undefined) return false

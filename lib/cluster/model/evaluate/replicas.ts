@@ -40,6 +40,7 @@ function reportReplica(same: NonEmpty<Replica>, { index }: ClusterParts): Proble
   const { name, protocol, isOnDirector, seconds } = replica
   const services: Service[] = same.flatMap(({ service }) => index.findServices(service))
   const vips: string[] = listVipsOf(services)
+  // Only a service of IPVS has a `scheduler`.
   const isBehindProxy: boolean = !isOnDirector && services.every(({ scheduler }) => scheduler === undefined)
   const words: string = describeReplication(replica)
   return {
@@ -58,6 +59,7 @@ function reportReplica(same: NonEmpty<Replica>, { index }: ClusterParts): Proble
     clients: 'nothing yet',
     values: { seconds, symptom: `${name} ${words}`, ...describePause(replica) },
     actions: [elsewhere(adviseOnReplication(protocol, replica, name))],
+    // No component fails because of it, so it is not traced as the cause of a failing service.
     breaks: [],
   }
 }
@@ -73,6 +75,9 @@ export function listReplicaGaps(replicas: readonly Replica[]): Gap[] {
   }))
 }
 
+/**
+ * Says why a replica is not proven to follow, and how to find out. With the state `unknown`, `reason` is what the check lacks.
+ */
 function explainGap(replica: Replica): Omit<Gap, 'subject'> {
   const { state, reason, protocol, isOnDirector } = replica
   const advise = (because: string, action: Action) => ({ reason: because, actions: [elsewhere(action)] })

@@ -98,7 +98,8 @@ function sortProblems(
   const hosts: string[] = namesOf([...directors, ...realServers])
   const parts: (string | Service | undefined)[] = [...hosts, ...addressesOf(vips), ...services]
   const ranks = new Map(parts.map((part, at) => [part, at]))
-  // The findings of single checks come first, then the problems of the cluster's rules, then those of client traffic.
+  // The findings of single checks (which have a `report`) come first, then the problems of the cluster's rules, then those of
+  // client traffic. The host, the service and the name decide a tie, in this order.
   const rank = ({ host, report, traffic }: Problem): number[] => [
     report ? 0 : traffic ? 2 : 1,
     ranks.get(host) ?? -1,

@@ -21,6 +21,7 @@ const conntrack: string = 'net.ipv4.vs.conntrack'
 /** Reports the SNAT rules of failing services that do nothing, because the tables of NAT do not see the packets of IPVS. */
 export function judgeSnat(facts: Facts): Problem[] {
   const { services, findings, snapshot, findVip } = facts
+  // These findings show that forwarded clients get no response. One that names no service concerns all.
   const unanswered: Problem[] = findings.filter(({ shows }) => shows === 'answers')
   const fails = (service: Service): boolean =>
     !service.answers.or(true) || unanswered.some(({ services }) => services?.has(service) ?? true)
@@ -78,14 +79,15 @@ export function isMeantForSnat(problem: Problem, all: readonly Problem[]): boole
 /**
  * Marks a `gateway` problem as one of two possible causes (`hasRival`) if its route would be right with SNAT, and the firewall of
  * an active director is unknown.
+ * A settings section of the kind `filter` has `used` if the agent could read the firewall.
  */
 export function doubtGateway(finding: Problem, { directors, snapshot }: Facts): Problem {
   const showsFirewall = (name: string): boolean =>
     snapshot.views.some(
       ({ host, settings }) => host === name && settings?.some(({ kind, used }) => kind === 'filter' && used),
     )
-  const isOpen: boolean =
+  const isUndecided: boolean =
     finding.values.mayUseSnat === true &&
     !directors.every(({ name, isActive }) => !isActive || showsFirewall(name))
-  return isOpen ? { ...finding, hasRival: true } : finding
+  return isUndecided ? { ...finding, hasRival: true } : finding
 }

@@ -17,7 +17,10 @@ import type { ClusterSettings } from '../settings/settings.ts'
 
 export const standbyHandlers: RuleHandlers = { 'standby-failed': { isDuplicate: isExplainedByAgent } }
 
-/** `service.direct` has the response of each director at its own address. `doesHurt` means that clients would fail with it. */
+/**
+ * Returns one problem for each standby and service whose request fails only there.
+ * `service.direct` has the response of each director at its own address. `doesHurt` means that clients would fail with it.
+ */
 export function judgeStandbys({ services, findings, findVip, findDirector }: Facts): Problem[] {
   const answers = services.flatMap(service => service.direct.map(each => ({ ...each, service })))
   return answers.flatMap(({ host, key, problem, service }): Problem | Problem[] => {
@@ -66,6 +69,7 @@ function isOwnFault(host: string, service: Service, findings: readonly Problem[]
     service.direct.find(each => hosts.includes(each.host)),
   )
   const ofVip = findings.filter(({ place, services }) => place === 'service' && services?.has(service))
+  // The ways in which the request fails on the VIP owner and through the VIP. A summarizing finding has that rule in `reason`.
   const reasons = [ofVipOwner?.problem?.rule, ...ofVip.map(({ rule, values }) => values.reason ?? rule)]
   // Without a response of the VIP owner, only a working VIP shows that the backends work.
   return !reasons.includes(own?.problem?.rule) && (ofVipOwner !== undefined || ofVip.length === 0)
@@ -74,6 +78,7 @@ function isOwnFault(host: string, service: Service, findings: readonly Problem[]
 /** True if the agent of a standby explains why a request to it fails. */
 function isExplainedByAgent(problem: Problem, all: readonly Problem[]): boolean {
   const isCause = ({ rule, values, breaks = [] }: Problem): boolean => {
+    // A problem of a proxy's backend counts if it breaks a component. Any finding about the director's own service counts.
     const servedBy = findServedBy({ values })
     return servedBy === 'backend' ? breaks.length > 0 : servedBy === 'director' && rule !== problem.rule
   }

@@ -29,6 +29,7 @@ import { groupByService } from '../trees.ts'
 import { hasUnseenVipOwner } from '../vips.ts'
 import { judgeLostEntries } from './other-servers.ts'
 
+/** Returns the problems of each tree: the pools of one balancer on one director. `balancer.proxy` is absent for IPVS. */
 export function judgeTrees(facts: Facts): Problem[] {
   return facts.trees.flatMap(tree => {
     const { director, balancer } = tree
@@ -40,6 +41,7 @@ export function judgeTrees(facts: Facts): Problem[] {
   })
 }
 
+/** Reports the real servers that cannot decapsulate the tunnels which the directors use (`sent`). */
 export function judgeTunnels(facts: Facts): Problem[] {
   return [...indexTunnels(facts.snapshot, facts)].flatMap(([host, { sent, devices, ports, absent }]) => {
     const findings: Finding[] = sent.flatMap(traffic => judgeUnpacking(traffic, devices, ports, absent))
@@ -78,6 +80,11 @@ function judgeTree(tree: DirectorTree, snapshot: Snapshot, parts: ClusterParts):
   return judgeLeaders(tree.pools, balancer, { held: new Set(listActiveServices(director, parts)) })
 }
 
+/**
+ * Returns what the judge of pools needs beside the tree. `held` are the services whose VIP this director has.
+ * `isLostEverywhere`: the fault is not specific to a standby, because the VIP owner has it too, or its agent is silent.
+ * `mayBeAsked`: a test request through the VIP may reach the pool.
+ */
 function makePoolContext(
   tree: DirectorTree,
   { usedPools = [], unusedPools, planned }: Snapshot,
@@ -118,7 +125,7 @@ function findDowntime(
   { findDirector }: ClusterParts,
 ): 'website' | 'servers' | undefined {
   if (planned.size === 0) return undefined
-  // A host may have the name of a pool.
+  // A host may have the name of a pool. A downtime with that name is then meant for the host.
   const isHost = (): boolean =>
     findDirector(pool.name) !== undefined ||
     pools.some(({ servers }) => servers.some(({ name, host }) => name === pool.name || host === pool.name))
@@ -131,7 +138,10 @@ function findDowntime(
     : undefined
 }
 
-/** Returns the pools that this request may reach. `websites` are those of its service. */
+/**
+ * Returns the pools that this request may reach: those of the website with its host name, or else of the default one.
+ * `websites` are those of its service. `request` is undefined if it does not use HTTP, and may then reach any pool.
+ */
 export function listPoolsReachedBy(websites: readonly Website[], request: PageRequest | undefined): string[] {
   if (request === undefined) return listPoolNames(websites)
   const host: string = request.host?.toLowerCase().replace(/:\d+$/, '') ?? ''

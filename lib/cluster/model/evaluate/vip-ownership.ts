@@ -25,6 +25,10 @@ export const checkAdverts: Action = elsewhere(
 
 const ofSecondOwner: RuleHandler = { interpret: interpretSecondVipOwner, isDuplicate: isSecondVipOwnerKnown }
 
+/**
+ * The hooks for single rules: `isUsual` drops a finding, `interpret` rewrites it, `isDuplicate` drops it in favour of another
+ * problem, and `advise` changes its actions.
+ */
 export const ownershipHandlers: RuleHandlers = {
   'address-conflict': { isUsual: isAboutVipOwner },
   'duplicate-on-holder': ofSecondOwner,
@@ -45,6 +49,7 @@ export function judgeOwnership(facts: Facts): Problem[] {
   return [...reportDoubled(doubled), ...reportOrphans(facts)]
 }
 
+/** True if several directors have a VIP of VRRP. Without an instance, any number of directors may have it. */
 function isDoubled({ instances, holders }: Vip): boolean {
   return instances.size > 0 && holders.length > 1
 }
@@ -56,6 +61,7 @@ function isDoubled({ instances, holders }: Vip): boolean {
 function interpretSecondVipOwner(finding: Problem, { findVip }: ClusterParts): Problem {
   const { rule: reportedRule, servers, values, actions } = finding
   const vips: Vip[] = [...(finding.vips ?? [])].map(findVip)
+  // The finding stays if two directors do have the VIP, if a director has not reported on it, or if none has it.
   if (vips.some(isDoubled) || !vips[0]?.isCertain || vips[0].holders.length === 0) return finding
   const rule: RuleId =
     servers !== undefined || values.isRealServer ? 'realserver-answers' : 'address-conflict'
@@ -90,6 +96,7 @@ function hasManager({ directors }: ClusterParts): boolean {
   return directors.some(({ manager }) => manager !== undefined)
 }
 
+/** Returns the actions that show the status of keepalived, one for each way in which the directors run it. */
 function adviseStatus(parts: ClusterParts): Hint {
   const isOwnOnly: boolean = parts.isOneHost && hasManager(parts)
   return fitToDirectors(
@@ -120,6 +127,7 @@ function reportDoubled(vips: readonly Vip[]): Problem[] {
 /** Reports failing VIPs that no director has. This is for directors that cannot send ARP requests. */
 function reportOrphans(facts: Facts): Problem[] {
   const { findings, findVip } = facts
+  // If a director has sent ARP requests, check_vip_conflict has reported this already.
   if (findings.some(({ rule }) => rule === 'vip-unanswered')) return []
   const failing = findings.flatMap(({ place, state, vips = [] }) =>
     (place === 'VIP' || place === 'service') && state === 'CRITICAL' ? [...vips] : [],

@@ -34,6 +34,10 @@ type SeenCertificate = NonNullable<WebsiteAnswer['certificate']>
 /** The maximum number of problems of each kind, so that a broken agent cannot keep the judge busy. */
 const maxProblems: number = 50
 
+/**
+ * Returns four kinds of problems: pages that fail at the VIP, certificates that have lost their name or trust there, certificates
+ * that expire there, and standbys whose certificate is missing or expires. A visit is a test request with its last response.
+ */
 export function judgeWebsites(facts: Facts): Problem[] {
   const { snapshot } = facts
   if (snapshot.websites === undefined) return []
@@ -46,17 +50,19 @@ export function judgeWebsites(facts: Facts): Problem[] {
   const { atVip = [], onStandby = [] } = Object.groupBy(visits, visit =>
     visit.standby ? 'onStandby' : 'atVip',
   )
+  // With `ignoresExpiring`, another service reports the certificates that are about to expire, so only expired ones count.
   const expires = (visit: WebsiteRequest): boolean =>
     visit.answer !== undefined &&
     isExpiring(visit.answer, visit.answer.time) &&
     !(snapshot.websites?.ignoresExpiring && !hasExpired(visit)) &&
     !isReported(visit, facts)
+  // A standby with the same certificate as the VIP (the same expiry time) needs no problem of its own.
   const isUnready = (visit: WebsiteRequest): boolean =>
     lacksCertificate(visit, findAtVip(visit)) || (expires(visit) && endOf(visit) !== findAtVip(visit)?.end)
   const report = (groups: readonly Group[], write: (same: Group) => Problem): Problem[] =>
     groups.map(same => (isPlanned(same[0]) ? markAsPlanned(write(same)) : write(same)))
   const failing: WebsiteRequest[] = atVip.filter(each => ratePage(each) === 'bad')
-  const rejected: WebsiteRequest[] = atVip.filter(
+  const withLostCertificate: WebsiteRequest[] = atVip.filter(
     each => findCertificateLoss(each) && !isReported(each, facts),
   )
   return [
@@ -64,7 +70,7 @@ export function judgeWebsites(facts: Facts): Problem[] {
       group(failing, each => `${describeFailure(each)} ${each.answer?.hasWorked}`),
       same => reportFailure(same, facts),
     ),
-    ...report(group(rejected, findCertificateLoss), same => reportLostCertificate(same, facts)),
+    ...report(group(withLostCertificate, findCertificateLoss), same => reportLostCertificate(same, facts)),
     ...report(group(atVip.filter(expires), endOf), same => reportExpiry(same, facts)),
     ...report(
       group(onStandby.filter(isUnready), each => each.answer?.certificate?.isForeign ?? endOf(each)),
@@ -142,7 +148,7 @@ export function nameVisit({ name, path = '/', kind }: WebsiteRequest): string {
 
 /**
  * Returns the fields that all problems of websites have.
- * Such a problem lies on the path of no other request, so it explains nothing.
+ * Such a problem lies on the path of no other request, so it explains nothing (`breaks` is empty).
  */
 function locate(same: Group, websites: readonly string[], { index }: ClusterParts) {
   const [keys, vips] = [uniq(same.map(each => each.service)), uniq(same.map(each => each.vip))]
@@ -172,29 +178,30 @@ function reportFailure(same: Group, parts: ClusterParts): Problem {
   const servers = parts.trees
     .flatMap(tree => (tree.director === holder ? tree.pools : []))
     .flatMap(pool => (pools.includes(pool.name) ? namesOf(listServing(pool)) : []))
-  const names: string[] = uniq([
+  const serverNames: string[] = uniq([
     ...servers,
     ...parts.index.findServices(service).flatMap(service => parts.index.serversOf(service)),
   ])
-  const path: string =
-    names.length === 0 ? '' : `. Backend of ${holder ?? 'the director'}: ${joinWords(names, 3)}`
-  const next: Action =
-    names.length > 0 || log === undefined
-      ? inspect(`Read the log of the website on ${joinWords(names, 3) || 'its servers'}`)
+  const backendRemark: string =
+    serverNames.length === 0 ? '' : `. Backend of ${holder ?? 'the director'}: ${joinWords(serverNames, 3)}`
+  const readLog: Action =
+    serverNames.length > 0 || log === undefined
+      ? inspect(`Read the log of the website on ${joinWords(serverNames, 3) || 'its servers'}`)
       : inspect(`On ${holder}, read the log of ${program?.name}`, `sudo ${log}`)
-  const declare: Action = fix(
+  const declarePage: Action = fix(
     `If it works for clients, give it a page in the site file: websites: { ${name}: { url: /PATH } }`,
   )
+  // A 4xx. It only counts as a failure for a URL that the site file lists. `failure` is set if no complete response came.
   const isRejected: boolean = failure === undefined && Number(status) < 500
   return {
     ...locate(same, same.map(nameVisit), parts),
     rule: 'website-failed',
     variant: describeFailure(first),
     state: isRejected ? 'WARNING' : 'CRITICAL',
-    text: `${withVerb(pages, 'fails', 'fail', 2)} at ${formatEndpoint(vip, port)} (${describeFailure(first)})${path}`,
+    text: `${withVerb(pages, 'fails', 'fail', 2)} at ${formatEndpoint(vip, port)} (${describeFailure(first)})${backendRemark}`,
     clients: isRejected ? 'some fail' : 'all fail',
     values: { reason: status === undefined ? 'broken-off' : 'status', status },
-    actions: kind === 'listed' ? [next] : [next, orElse(declare)],
+    actions: kind === 'listed' ? [readLog] : [readLog, orElse(declarePage)],
   }
 }
 
@@ -239,6 +246,7 @@ function listNames(same: Group): string[] {
   return uniq(namesOf(same))
 }
 
+/** Reports a certificate at the VIP that expires. `issuer` is only set if an intermediate or root certificate expires first. */
 function reportExpiry(same: Group, parts: ClusterParts): Problem {
   const [{ answer }] = same
   const certificate = answer?.certificate as SeenCertificate

@@ -48,7 +48,7 @@ interface ServiceRun extends VipOwner {
   readonly reading: ClientReading | undefined
   /** The saved rate, however old it is. */
   readonly saved: ClientRate | undefined
-  /** The saved rate, if it is recent enough for a comparison. */
+  /** The same as `saved`, but only if it is recent enough for a comparison. */
   readonly last: ClientRate | undefined
   /** Returns the seconds within which so many remote clients have got a response. */
   readonly measureRemote: (count: number) => number
@@ -93,20 +93,26 @@ export function hasRegularClients({ steady, regular = 0, time }: ClientRate): bo
   return isSteady(steady) || time - regular < periodMs
 }
 
-/** Returns the new rate and the silence of each service, except those whose traffic thresholds the site file turns off. */
+/**
+ * Returns the new rate and the silence of each service, except those whose traffic thresholds the site file turns off.
+ * For each service, it reads the clients, continues or ends the saved silence, searches for a new one, and updates the rate.
+ * A saved silence that is explained (by a suspect or an outage) is never replaced by a new one.
+ */
 export function followClientRates(snapshot: Snapshot, parts: ClusterParts): ClientRates {
   const { ended: now, trafficSettings, planned = [], occurrences } = snapshot
-  const rates: Map<string, ClientRate> = loadClientRates(snapshot)
+  const savedRates: Map<string, ClientRate> = loadClientRates(snapshot)
   const trees: readonly DirectorTree[] = listActiveTrees(parts)
-  const alarms = new Map(
-    occurrences?.list.filter(({ silence }) => silence).map(alarm => [alarm.subject, alarm]),
+  const savedSilences = new Map(
+    occurrences?.list
+      .filter(({ silence }) => silence)
+      .map(savedSilence => [savedSilence.subject, savedSilence]),
   )
-  const ofAll = indexTraffic(parts)
+  const listTraffic = indexTraffic(parts)
   const watched: Service[] = parts.services.filter(
     ({ key }) => !parts.isOneHost && findTrafficThresholds(trafficSettings, [key]),
   )
   const all = watched.map(service => {
-    const saved: ClientRate | undefined = rates.get(service.key)
+    const saved: ClientRate | undefined = savedRates.get(service.key)
     const last: ClientRate | undefined = saved && isRecent(saved, now) ? saved : undefined
     const run: ServiceRun = {
       service,
@@ -117,15 +123,15 @@ export function followClientRates(snapshot: Snapshot, parts: ClusterParts): Clie
       measureRemote: count => measureRemoteClients(service, trees, count),
       ...findOwner(service, last, parts, now),
     }
-    const alarm: Occurrence | undefined = alarms.get(identifySilence(service))
-    const open: ClientSilence | undefined = alarm && continueSilence(alarm, run)
-    // A website in a downtime may have had most of the clients.
+    const savedSilence: Occurrence | undefined = savedSilences.get(identifySilence(service))
+    const open: ClientSilence | undefined = savedSilence && continueSilence(savedSilence, run)
+    // A website or pool in a downtime (`planned`) may have had most of the clients. So no rate is saved, and no silence begins.
     const names: string[] = [...service.websites.flatMap(({ names }) => names), ...namesOf(service.pools)]
     if (planned.some(name => names.includes(name))) return { silence: open }
     const silence: ClientSilence | undefined =
-      alarm?.silence && isExplained(alarm.silence)
+      savedSilence?.silence && isExplained(savedSilence.silence)
         ? open
-        : chooseSilence(findSilence(run, ofAll(service), snapshot, parts), open, run)
+        : chooseSilence(findSilence(run, listTraffic(service), snapshot, parts), open, run)
     const rate: ClientRate | undefined = continueRate(run, silence)
     return { silence, rate: rate && { ...rate, regular: continueRegular(run, silence) } }
   })
@@ -136,7 +142,7 @@ export function followClientRates(snapshot: Snapshot, parts: ClusterParts): Clie
 }
 
 /**
- * Chooses the silence of a service without an alarm. A drop with a suspect alarms, so it comes first.
+ * Chooses the silence of a service that has no explained one. A drop with a suspect alarms, so it comes first.
  * A new drop replaces an `open` one, because the clients that remain after a batch job may vanish too.
  */
 function chooseSilence(
@@ -157,7 +163,7 @@ function indexTraffic({ trees, services }: ClusterParts): (service: Service) => 
   return ({ key }) => byKey.get(key)?.map(({ traffic }) => traffic) ?? []
 }
 
-/** Returns the saved rate, if it has measured the same thing. A shared log has less traffic after a VIP has moved away. */
+/** Returns the saved steady rate, if it has measured the same thing: the same unit, and a source `shared` by as many services. */
 function findSteadyRate({ last, reading }: ServiceRun): number | undefined {
   return last && last.unit === reading?.unit && last.shared === reading.shared ? last.steady : undefined
 }
@@ -182,9 +188,10 @@ function findSilence(
   if (drop === undefined) return undefined
   const { seconds, ...rates } = drop
   const since: number = Math.round(now - seconds * 1000)
-  // If no bucket has the usual traffic, it has ended at some time after the last run.
+  // The silence has begun between `from` and `since`. If it fills the whole reading, that may be right after the last run.
   const from: number = last && seconds >= measureReach(reading.series) ? Math.min(since, last.time) : since
   const suspect = suspectChange(run, from, since, snapshot, parts) ?? suspectFailover(run, from, since)
+  // A drop that comes from `ofAllDirectors` has the unit of that source, and a log counts requests.
   const unit = steady === undefined && ofAllDirectors[0]?.source === 'log' ? 'request' : reading.unit
   return { ...rates, unit, service, since, suspect, isNew: true }
 }
@@ -222,15 +229,19 @@ function continueSilence({ silence, first, after }: Occurrence, run: ServiceRun)
   }
   if (hasReturned(open, run)) return undefined
   const { suspect, isAfterPause } = silence
+  // Without a suspect or an outage, it ends after `maxPartialMs` if other clients remain at a steady rate.
+  // If none do, it ends once no source shows the service, unless it was found after a pause.
   const isOver: boolean = findSteadyRate(run) ? now - first > maxPartialMs : !reading && !isAfterPause
   if (outageEnd === undefined) return suspect || !isOver ? open : undefined
-  // The repair of an outage is often a failover, at some time before the next run.
+  // The repair of an outage is often a failover, at some time before the next run, which is assumed to be a minute later.
   return { ...open, suspect: suspectFailover(run, first, outageEnd + 60_000) ?? suspect }
 }
 
 /**
- * True if real clients get responses again. It needs not the usual rate, because the repair may come at night.
- * It only needs clearly more than the test requests, and than what has remained during the silence.
+ * True if real clients get responses again. The usual rate is not needed, because the repair may come at night. It is enough if:
+ * - some remote clients (`ofRepair`) have got a response since the silence began, or since the outage ended, or
+ * - the responses since the silence began clearly exceed the test requests (`own`) and the rate that had remained, or
+ * - the newest bucket has half of the usual rate, and test requests cannot explain the last minute.
  */
 function hasReturned(silence: ClientSilence, { reading, now, measureRemote }: ServiceRun): boolean {
   const { since, usual, remaining, suspect, outageEnd = since } = silence
@@ -242,19 +253,24 @@ function hasReturned(silence: ClientSilence, { reading, now, measureRemote }: Se
   const series: readonly TimeSeries[] = reading.answered ?? reading.series
   const countAnswered = ({ requests, failed }: TimeBucket): number => requests - failed
   const seconds: number = Math.min(measureReach(series), (now - since) / 1000)
-  // An older bucket may contain the clients from before the silence.
-  const after: TimeBucket[] = series.flatMap(({ buckets }) =>
+  // An older bucket may contain the clients from before the silence. Half a second allows for rounded times.
+  const sinceSilence: TimeBucket[] = series.flatMap(({ buckets }) =>
     buckets.filter(bucket => bucket.age + bucket.seconds <= seconds + 0.5),
   )
-  const newest: number = sumBy(series, ({ buckets: [first] }) =>
+  const newestRate: number = sumBy(series, ({ buckets: [first] }) =>
     first ? countAnswered(first) / Math.max(1, first.seconds) : 0,
   )
   // The responses that prove nothing. `own` allows for two runs, but retries and the admin open more connections in an alarm.
   const noise: number = Math.max(unit === 'connection' ? 3 * own : own, 3 * remaining * seconds)
-  return sumBy(after, countAnswered) > noise || (newest >= usual / 2 && measureRate(series, own) > 0)
+  return (
+    sumBy(sinceSilence, countAnswered) > noise || (newestRate >= usual / 2 && measureRate(series, own) > 0)
+  )
 }
 
-/** Returns when a run has last seen regular clients, unless they have left since. */
+/**
+ * Returns when a run has last seen regular clients: `remoteClients.regular` remote ones within `remoteClients.seconds`.
+ * Undefined if they have left since: during a silence, or if a reading shows no remote clients (Infinity).
+ */
 function continueRegular(
   { now, reading, saved, measureRemote }: ServiceRun,
   silence: ClientSilence | undefined,
@@ -273,20 +289,23 @@ function continueRate(run: ServiceRun, silence: ClientSilence | undefined): Clie
   if (reading === undefined) return saved && { ...saved, host, takeover }
   const { unit, shared, totals, series, own } = reading
   const reach: number = measureReach(series)
-  const known: ClientRate | undefined = findSteadyRate(run) === undefined ? undefined : last
+  const comparable: ClientRate | undefined = findSteadyRate(run) === undefined ? undefined : last
   const isTooShort: boolean = reach < minReadingSeconds || now - 1000 * reach < (takeover ?? 0)
-  if (known && reach > 0 && isTooShort && !silence) return { ...known, host, takeover }
+  if (comparable && reach > 0 && isTooShort && !silence) return { ...comparable, host, takeover }
   const next: ClientRate = { service: service.key, unit, shared, totals, host, takeover, time: now }
   // After an alarm, the rate is learnt again.
   if (silence && isExplained(silence)) return next
+  // The last minute still contains the clients from before a new silence, so the remaining rate is the upper limit.
   const rate: number = Math.min(
     measureRate(series, own),
     silence?.isNew ? silence.remaining : Number.MAX_VALUE,
   )
+  // An empty reading, or a short one without clients, says nothing about the steady rate. Only the time and the counters advance.
   if (reach === 0 || (isTooShort && rate === 0 && !silence))
-    return { ...next, steady: known?.steady, period: known?.period }
-  const { steady = rate, period = { since: now, lowest: rate } } = known ?? {}
+    return { ...next, steady: comparable?.steady, period: comparable?.period }
+  const { steady = rate, period = { since: now, lowest: rate } } = comparable ?? {}
   const lowest: number = Math.min(period.lowest, rate)
+  // Within a period, the steady rate can only fall. At its end, it becomes the lowest rate of that period, and a new one begins.
   return Math.abs(now - period.since) < periodMs
     ? { ...next, steady: Math.min(steady, rate), period: { ...period, lowest } }
     : { ...next, steady: lowest, period: { since: now, lowest: rate } }

@@ -25,6 +25,7 @@ export interface ClientReading extends Pick<ClientRate, 'unit' | 'shared' | 'tot
 /**
  * Returns what shows the clients of a service, or undefined if no source does. `trees` only have the parts with clients.
  * `last` is what the previous run has saved.
+ * A branch is the part of one balancer for this service. For IPVS, it prefers the counter to the connection list.
  */
 export function readClients(
   service: Service,
@@ -60,8 +61,10 @@ export function measureRemoteClients(
     const isOwn = ({ services }: Pool | Website): boolean => services.includes(key)
     const parts = [...pools.filter(isOwn).flatMap(pool => [pool, ...pool.servers]), ...websites.filter(isOwn)]
     const ofParts: Traffic[] = parts.flatMap(part => part.traffic ?? [])
+    // Use the total of the program if the parts of this service have no traffic of their own.
     return parts.length > 0 && ofParts.length === 0 ? traffic : ofParts
   })
+  // `remote` has the seconds since each of the last such clients has got a response, the newest first.
   return all.reduce((min, { remote }) => Math.min(min, remote?.[count - 1] ?? min), Infinity)
 }
 
@@ -76,8 +79,8 @@ function readConnectionList(
   const all = servers.flatMap(({ traffic = [] }) => traffic.filter(({ source }) => source === 'connections'))
   // The agent omits a virtual server that has no more connections than the test requests.
   if (all.length === 0) return [toSeries(own, 60)]
-  // The list is useless if many connections stay open: each counts again in every minute, even after its client was cut off, and
-  // not at all after a failover.
+  // The list is useless if more than a quarter of the connections stay open: each counts again in every minute, even after its
+  // client was cut off, and not at all after a failover.
   const open: number = sumBy(servers, ({ connections = 0 }) => connections)
   return open > sumBy(all, traffic => sumPresent(traffic).requests) / 4 ? undefined : all
 }
@@ -91,12 +94,12 @@ function readProxy(
   snapshot: Snapshot,
 ): ClientReading | undefined {
   const { sources: ofProgram = [] } = findNamed(view.programs ?? [], tree.balancer.name) ?? {}
-  // `hidesRequests`: the problem of a source may hide requests. If it is readable nevertheless, it is a buffered log.
+  // The sources of this proxy, except those that lack some websites, and the other sources of the host that may hide requests.
   const sources: SourceReport[] = [
     ...ofProgram.filter(({ isPartial }) => !isPartial),
     ...(view.sources?.filter(({ hidesRequests }) => hidesRequests) ?? []),
   ]
-  // A buffered log lacks its last lines, so it looks like a silence.
+  // A source that hides requests although it is readable is a buffered log. It lacks its last lines, so it looks like a silence.
   if (sources.some(({ hidesRequests, isReadable }) => hidesRequests && isReadable)) return undefined
   const pools = tree.pools.map(pool => ({ ...pool, all: listPoolTraffic(pool) }))
   const websites = tree.websites.map(website => ({
@@ -114,14 +117,14 @@ function readProxy(
   }
   const parts = choose().filter(({ services }) => services.includes(key))
   const series: Traffic[] = uniq(parts.flatMap(({ all }) => all))
-  // HAProxy also counts the test requests, and a short check interval sends many.
+  // Counters also contain the test requests. countOwnRequests() allows for three runs a minute, and more runs send more.
   const own: number = hasCounters
     ? countOwnRequests('counters', countVisits(snapshot)) * Math.max(1, listRecentRuns(snapshot).length / 3)
     : testRequestsPerRun
   // `shared` counts the services that this source cannot tell apart.
   if (series.length > 0)
     return { unit: 'request', series, own, shared: uniq(parts.flatMap(({ services }) => services)).length }
-  // The agent omits a part without any line in the log. So no series means no clients, if all logs are free of problems.
+  // The agent omits a part without any line in the log. So no series means no clients, if no source has a problem (`reason`).
   const isIdle: boolean =
     !hasCounters &&
     sources.length > 0 &&
@@ -142,6 +145,7 @@ function readCounters(
   )
   const [after, before] = [totals, last?.totals].map(all => all?.find(({ host }) => host === active)?.total)
   if (after === undefined) return undefined
+  // The rise is negative if the last run has no total of this director, or if its counter was reset. Then there is no series.
   const rise: number = after - (before ?? Infinity)
   const series = last && rise >= 0 ? [toSeries(rise, (now - last.time) / 1000)] : []
   return { unit: 'connection', series, own, totals }

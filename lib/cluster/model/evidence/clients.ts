@@ -58,7 +58,9 @@ export function readTraffic(
 }
 
 /**
- * Returns `works` only for fresh successes beyond the test requests, and `fails` only for more requests than those.
+ * Rates the last minute of a source. The first that applies decides: the data is old; more than the test requests fail; there are
+ * signs of failures; the clients have stopped; the successes are too few or old; they precede a reload. Otherwise it
+ * `works`.
  * `rejected` is the most frequent 4xx that has not counted as a failure. It `isWide` if many clients get it.
  */
 function rateTraffic(
@@ -80,6 +82,7 @@ function rateTraffic(
   const succeeded: number = present.requests * (1 - (rejected?.share ?? 0)) - present.failed
   const ownPerMinute: number = countOwnRequests(source, context.visits)
   const { age } = sumBusy(traffic)
+  // countIdle() counts the newest buckets that are nearly empty, so it is the index of the newest busy one.
   const isRecent: boolean = age <= freshSeconds && Number(buckets[countIdle(traffic)]?.seconds) <= maxWindow
   if (succeeded <= ownPerMinute * Math.max(1, present.seconds / 60) || !isRecent)
     return { result: 'unknown', reason: 'no visitors' }
@@ -91,7 +94,7 @@ export function isFailing(bucket: TimeBucket): boolean {
   return bucket.failed >= minFailures && shareOf(bucket) >= defaultFailureThreshold
 }
 
-/** Sums the last minute, up to its last requests. */
+/** Sums the last minute without its newest idle buckets, so the `age` of the sum is that of the last requests. */
 function sumBusy(traffic: Traffic): TimeBucket {
   return sumPresent({ buckets: traffic.buckets.slice(countIdle(traffic)) })
 }
@@ -101,8 +104,8 @@ function sumBusy(traffic: Traffic): TimeBucket {
  * The sum of a service may hide a small part that fails, or that no source shows. Such a part adds an unknown entry.
  */
 export function listServiceTraffic(tree: DirectorTree, context: TrafficContext): KeyedEntry[] {
-  const seen = listTreeTraffic(tree)
-  const sums = new Set<Traffic>(seen.map(({ traffic }) => traffic))
+  const serviceTraffic = listTreeTraffic(tree)
+  const sums = new Set<Traffic>(serviceTraffic.map(({ traffic }) => traffic))
   const listSuspicious = (all: readonly Traffic[] = []): EvidenceEntry[] =>
     all
       .flatMap(traffic => (sums.has(traffic) ? [] : readTraffic(traffic, context)))
@@ -113,7 +116,7 @@ export function listServiceTraffic(tree: DirectorTree, context: TrafficContext):
   const assign = (keys: readonly string[], entries: readonly EvidenceEntry[]): KeyedEntry[] =>
     uniq(keys).flatMap(key => entries.map(entry => ({ key, entry })))
   return [
-    ...seen.flatMap(traffic => assign(traffic.services, [readTraffic(traffic.traffic, context)])),
+    ...serviceTraffic.flatMap(traffic => assign(traffic.services, [readTraffic(traffic.traffic, context)])),
     ...tree.websites.flatMap(website => assign(website.services, listSuspicious(website.traffic))),
     ...tree.pools.flatMap(pool =>
       assign(pool.services, [...listSuspicious(listPoolTraffic(pool)), ...listUnseen(pool)]),
@@ -142,7 +145,7 @@ export function listOwnTraffic(
 
 /**
  * Returns the connections that IPVS has forwarded to each real server. Its log may have the clients of other VIPs too.
- * A server with many open connections has no entry, because these count again in each minute.
+ * A server has no entry if more than a quarter of its connections stay open, because these count again in each minute.
  */
 function listNewConnections({ services, servers, traffic: ofPool = [] }: Pool): ServiceTraffic[] {
   const sources = [...ofPool, ...servers.flatMap(({ traffic = [] }) => traffic)].map(({ source }) => source)
@@ -171,7 +174,7 @@ export function makeUnknown(
   }
 }
 
-/** Lists the real servers without an agent or a log, beside others that have both. */
+/** Lists the serving real servers that show no responses (no agent, or no log), in a pool in which others do. */
 export function listUnseenServers(pool: Pool): Server[] {
   const showsAnswers = ({ traffic = [] }: Server): boolean =>
     traffic.some(({ source }) => source === 'log' || source === 'counters')
@@ -183,11 +186,12 @@ export function listUnseenServers(pool: Pool): Server[] {
 /**
  * Returns the traffic entry of each website. A website only gets traffic that cannot belong to another one.
  * Its worst part decides.
+ * One website may have several blocks in the configuration of the proxy, such as for ports 80 and 443. Its first name joins them.
  */
 export function listWebsiteTraffic(tree: DirectorTree, context: TrafficContext): KeyedEntry[] {
   const hasPool = (block: Website): boolean => listPoolNames([block]).length > 0
   const pooled = new Set(tree.websites.filter(hasPool).flatMap(({ names }) => names))
-  // The redirects of port 80 succeed although a website fails, and one block may have them for several websites.
+  // Omit a block without a pool if another one of that name has one: redirects on port 80 succeed although the website fails.
   const serving: Website[] = tree.websites.filter(
     website => hasPool(website) || !website.names.some(name => pooled.has(name)),
   )
@@ -197,6 +201,7 @@ export function listWebsiteTraffic(tree: DirectorTree, context: TrafficContext):
   const findTraffic = (blocks: readonly Website[]): Traffic[] => {
     const names: string[] = listPoolNames(blocks)
     const isOnlyUser: boolean = names.every(name => uses.get(name)?.length === 1)
+    // The first that exists: the traffic of the website, of the pools that only it uses, or of a proxy with only this website.
     const choices: Traffic[][] = [
       blocks.flatMap(block => chooseTraffic(block.traffic) ?? []),
       isOnlyUser ? names.flatMap(name => pools.get(name) ?? []).flatMap(listPoolTraffic) : [],

@@ -47,7 +47,11 @@ import {
 import { indexFailovers } from './failovers.ts'
 import { countVisits } from './silence.ts'
 
-/** An entry says that one source has shown something to work or to fail, or why it shows nothing. It contains no verdict. */
+/**
+ * Returns the evidence entries of a snapshot, with functions that look them up by service, website, VIP and server.
+ * An entry says that one source has shown something to work or to fail, or why it shows nothing. It contains no verdict.
+ * A tree has the websites and pools of one balancer on one director. The active trees only have the parts that get clients.
+ */
 export function collectEvidence(snapshot: Snapshot, parts: ClusterParts): Evidence {
   const reports = groupRequests(snapshot, parts.index)
   const time: number = snapshot.ended
@@ -67,6 +71,7 @@ export function collectEvidence(snapshot: Snapshot, parts: ClusterParts): Eviden
   const readService = (service: Service): KeyedEntry[] => {
     const { key, vip } = service
     const place = { director: findVipOwner(vip), time }
+    // If the site file turns off the traffic thresholds of a service, a failed source is only a missing result.
     const isOff: boolean = findTrafficThresholds(snapshot.trafficSettings, [key]) === undefined
     return [
       ...listRequests(service, reports.get(key) ?? [], parts, time),
@@ -86,9 +91,10 @@ export function collectEvidence(snapshot: Snapshot, parts: ClusterParts): Eviden
     ...listVisitEntries(snapshot, findVipOwner),
     ...readTrees(active, listWebsiteTraffic),
   ])
+  // A test request only has a `network` (that of the monitoring host) if it could not connect.
   const findNetwork = (key: string): string | undefined =>
     reports.get(key)?.[0]?.observed?.requests?.[0]?.network
-  const ofOthers: EntriesByName = groupByKey(
+  const ofOtherNetworks: EntriesByName = groupByKey(
     readTrees(active, (tree, context) => listOwnTraffic(tree, context, findNetwork)),
   )
   const byKey = new Map(parts.services.map(service => [service.key, service]))
@@ -99,7 +105,7 @@ export function collectEvidence(snapshot: Snapshot, parts: ClusterParts): Eviden
     ofService: key => services.get(key) ?? [],
     ofWebsite: name => websites.get(name) ?? [],
     ofVip: address => [readPing(parts.findVip(address), time)],
-    ofOtherNetworks: key => ofOthers.get(key) ?? [],
+    ofOtherNetworks: key => ofOtherNetworks.get(key) ?? [],
     ofFailover: indexFailovers(snapshot, parts),
     listServers: () =>
       groupByKey(readTrees(parts.trees, (tree, context) => listServerEntries(tree, context, byKey))),
@@ -131,13 +137,14 @@ function readPing(vip: Vip, time: number): EvidenceEntry {
   return { source: 'our request', time, covers, ...toResult(vip.answersPing.or(undefined), 'no result') }
 }
 
+/** Why a test request has no result, by whether it was sent. `unconfirmed` is a datagram that needs no response. */
 const reasons: Readonly<Record<Service['test'], NoEvidenceReason>> = {
   asked: 'no result',
   unconfirmed: 'needs no answer',
   none: 'not asked',
 }
 
-/** Returns the entries for the test requests of a service. A wrong response still shows that connections work. */
+/** Returns the entries for the test requests of a service. `service.direct` are those to the own address of each director. */
 function listRequests(
   service: Service,
   reports: readonly Report[],
@@ -146,6 +153,7 @@ function listRequests(
 ): EvidenceEntry[] {
   const director: string | undefined = findOnlyVipOwner(parts.findVip(service.vip))
   const answers: boolean | undefined = service.answers.or(undefined)
+  // A failed connection `shows` the component `service`. Any other failure is a wrong response, so connections work.
   const connects: boolean = reports.every(({ check, problems }) =>
     problems.every(problem => findLinks(check, problem).shows !== 'service'),
   )
@@ -167,7 +175,9 @@ function listRequests(
   ]
 }
 
-/** Turns what a balancer knows about its servers into entries. */
+/**
+ * Returns the entries of each server, by its name: from its health check, the IPVS table, a direct test request, and its clients.
+ */
 function listServerEntries(
   tree: DirectorTree,
   context: TrafficContext,
@@ -216,10 +226,11 @@ function isForwarded({ inUse, whyUnused }: Server): boolean | undefined {
  */
 function passesCheck(server: Server, { balancer }: DirectorTree): boolean | undefined {
   if (balancer.proxy) return server.alive === 'unknown' ? undefined : server.alive === 'yes'
+  // The table says nothing about a server that keepalived does not check: one without a check, a stray or a sorry server.
   return server.isUnchecked || server.isStray || server.isBackup ? undefined : isForwarded(server)
 }
 
-/** Sums up the servers of each pool, for its services. */
+/** Returns the entries of each pool for its services: whether any server passes its health check, and IPVS has one to choose. */
 function listPoolEntries(tree: DirectorTree, { director, time }: TrafficContext): KeyedEntry[] {
   return tree.pools.flatMap(pool => {
     const covers: Coverage = { path: 'direct', director, layer: 'connection', pool: pool.name || undefined }
@@ -245,7 +256,10 @@ const agentName: string = 'the agent'
 /** The maximum number of failed sources of one service. It needs no more entries to show that its sources fail. */
 const maxFailures: number = 10
 
-/** Lists the permanent data sources of all hosts, each with whether it is readable. */
+/**
+ * Lists the permanent data sources of all hosts, each with whether it is readable.
+ * A host has its agent (if it was queried), its IPVS table, its checks (unless one is `not-checked`), and its logs.
+ */
 function listHostSources(snapshot: Snapshot, parts: ClusterParts): HostSource[] {
   const views = new Map(snapshot.views.map(view => [view.host, view]))
   const reportsOf = Map.groupBy(snapshot.reports, ({ host }) => host)
@@ -308,7 +322,7 @@ function listVisitEntries(
   findVipOwner: (vip: string) => string | undefined,
 ): KeyedEntry[] {
   const { visits = [], skipped = [], unreached = [] } = websites ?? {}
-  const failures = new Map(unreached.map(each => [`${each.service} ${each.standby}`, each.reason]))
+  const connectErrors = new Map(unreached.map(each => [`${each.service} ${each.standby}`, each.reason]))
   const common = { source: 'our request', result: 'unknown', time: ended } as const
   const readVisit = (visit: WebsiteRequest, layer: 'answer' | 'certificate'): EvidenceEntry => {
     const { service, vip, standby, answer, isPaused } = visit
@@ -318,16 +332,17 @@ function listVisitEntries(
       layer,
       page: visit.path,
     }
-    const detail: string | undefined = failures.get(`${service} ${standby}`)
+    const connectError: string | undefined = connectErrors.get(`${service} ${standby}`)
     if (isPaused) return { ...common, covers, reason: 'not asked', detail: 'its pool or its service is down' }
     const entry: EvidenceEntry = {
       ...common,
       covers,
       ...(answer ? rateAnswer(visit, answer, layer, ended) : { reason: 'no result' }),
     }
-    return detail === undefined || entry.result === 'fails'
+    // If this run could not connect, a saved success proves nothing, but a saved failure stays.
+    return connectError === undefined || entry.result === 'fails'
       ? entry
-      : { ...common, covers, reason: 'source failed', detail }
+      : { ...common, covers, reason: 'source failed', detail: connectError }
   }
   return [
     ...visits.flatMap(visit =>
@@ -363,8 +378,10 @@ function rateAnswer(
   const { certificate, failure, status } = answer
   const isPage: boolean = layer === 'answer'
   const { time, generation } = (isPage && answer.page) || answer
+  // The expiry only counts for the entry of a certificate, and not if that is meant for other names (`isForeign`).
   const end: number = isPage || !certificate || certificate.isForeign ? Infinity : certificate.end
   const detail: string | undefined = isPage ? (failure ?? `status ${status}`) : undefined
+  // `unproven`: a failing page has never worked. A certificate is bad if it has lost its name or trust, or has expired.
   const rating =
     isPage || !certificate ? ratePage(visit) : findCertificateLoss(visit) || end < time ? 'bad' : 'good'
   if (rating === 'bad') return { result: 'fails', time, detail }

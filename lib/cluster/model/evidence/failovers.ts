@@ -33,6 +33,7 @@ export function indexFailovers(snapshot: Snapshot, parts: ClusterParts): Evidenc
       const [before, now] = [failover.hosts, present].map(sums => sums.find(sum => sum.host === host))
       return compareSums(host, before, now)
     })
+  // `served` and `failed` are the services that have worked or failed after it. `hosts` is empty without a run shortly before.
   const findFlaw = (failover: Failover, service: Service, next: PossibleFailover): string | undefined => {
     const { from, to, event, time, vips, served, failed } = failover
     if (failover.hasUnknownAge || isClockSetBack(snapshot)) return 'the clock has been set back since'
@@ -71,6 +72,9 @@ function describeEvent(event: string | undefined): string {
   return event === 'death' ? 'the loss of the host' : `a failure of the ${event}`
 }
 
+/**
+ * True if the service is a database with a leader: it has replicas, a director responds as a database, or a leader script exists.
+ */
 function hasLeader({ vip = '', replicas, direct }: Service, { leaderships }: ClusterParts): boolean {
   return (
     replicas.length > 0 ||
@@ -87,6 +91,7 @@ function compareSums(
 ): string | undefined {
   const describe = (verb: string, section?: string): string =>
     `the settings of ${host} ${verb}${section ? ` (${formatSection(section)})` : ''}`
+  // A section without a `sum` was unreadable.
   const [unread, unreadBefore] = [now, before].map(each =>
     each?.sections.find(({ sum }) => sum === undefined),
   )

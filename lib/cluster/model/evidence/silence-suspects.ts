@@ -32,6 +32,7 @@ export function findOwner(
   now: number,
 ): VipOwner {
   const host: string | undefined = branches.find(({ isActive }) => isActive)?.director ?? last?.host
+  // With `before the log`, `since` is only the beginning of the log. It is on the clock of the director, which may be `ahead`.
   const master = findVip(vip).instances.get(host ?? '')?.past?.master
   if (master !== undefined && master.kind !== 'before the log')
     return { host, takeover: Math.min(now, master.since - (findDirector(host)?.clock.ahead ?? 0)) }
@@ -62,11 +63,13 @@ export function suspectChange(
   )
   // Only the real servers of IPVS, whose pools have no name, are on the path to the clients.
   const servers = service.pools.flatMap(({ name, servers }) => (name === '' ? servers : []))
-  // Open connections may outlast a change, so both directions get the long tolerance. `loaded` is the time of its reload.
+  // Open connections may outlast a change, so both directions get the long tolerance.
+  // A change lies between the snapshots `from` and `until`, unless the time of its reload (`loaded`) is known.
   const isAtOnset = ({ loaded, ...change }: SettingChange): boolean =>
     (loaded ?? change.until) >= from - toleranceMs.after &&
     (loaded ?? change.from) <= until + toleranceMs.after
   const onPath: string[] = [host, ...namesOf(servers)]
+  // Read all directors, so that the text names each host with this change. It only counts if one of them is on the path.
   const changes = uniq([...namesOf(parts.directors), ...onPath]).flatMap(name =>
     settings
       .readChanges(name)
@@ -89,11 +92,13 @@ export function suspectChange(
 function canStopClients(change: SettingChange, parts: ClusterParts): boolean {
   const { kind, name, before, after } = change
   if (isOfRouting(change)) return true
+  // allowsMore() is true for a firewall change that cannot block anything.
   if (!isOfNetwork(change) || allowsMore(change)) return false
   if (kind === 'sysctl' || kind === 'link')
     return (
       /(?<!\.lo\.)rp_filter/.test(name) || (name.endsWith('default_ttl') && Number(after) < Number(before))
     )
+  // `after` is undefined for a removed setting, here a firewall rule that may have admitted clients.
   if (name === 'route default' || (kind === 'filter' && after === undefined)) return true
   const own: string[] = ['127.0.0.1', ...listAllHosts(parts).flatMap(({ addresses }) => addresses)]
   const words: string[] = `${name} ${after ?? before}`.match(wordOfSetting) ?? []

@@ -86,6 +86,7 @@ export function findDrop(
 ): TrafficDrop | undefined {
   const reach: number = Math.min(maxSeconds, measureReach(all))
   const buckets: TimeBucket[] = all.flatMap(({ buckets }) => buckets)
+  // Each candidate is the newest `seconds`, from the end of one bucket until the snapshot.
   const drops = uniq([reach, ...buckets.map(({ age }) => age)])
     .filter(seconds => seconds >= minSeconds && seconds <= reach)
     .map(seconds => {

@@ -13,6 +13,7 @@ import { adviseOnExpiry } from './renewals.ts'
 
 /** Returns a problem with the text and the actions that fit the other problems. Its state stays the same. */
 export function refineProblemAdvice(problem: Problem, all: readonly Problem[], parts: ClusterParts): Problem {
+  // Evidence contradicts a doubted problem, so it gets no fix that changes a host.
   const fixed: Problem = problem.isDoubted ? problem : addKnownFix(problem, parts)
   const compared: Problem = problem.check === 'check_vip_service' ? addComparison(fixed, all, parts) : fixed
   return findHandler(problem.rule).advise?.(compared, all, parts) ?? compared
@@ -70,10 +71,11 @@ function compareDirectors(
   const [holder, ...more] = findVip(service.vip).holders
   if (service.scheduler !== undefined || holder === undefined || more.length > 0) return undefined
   const reason = values.reason ?? rule
-  const start = `${holder} holds the VIP`
+  const ownerPhrase = `${holder} holds the VIP`
+  // A database reports such a fault about itself, whichever director the request has passed.
   if (hasTrait(reason, 'of database')) return undefined
   // The direct requests test neither the response time nor writes, so they allow no comparison for these faults.
-  if (clients === 'slow' || hasTrait(reason, 'no writes')) return start
+  if (clients === 'slow' || hasTrait(reason, 'no writes')) return ownerPhrase
   // With `VIP only` or `closed`, a response at the own address comes from another program.
   const { socket } = findDirector(holder)?.sockets.find(({ key }) => key === service.key) ?? {}
   if (
@@ -81,23 +83,26 @@ function compareDirectors(
     socket !== 'closed' &&
     service.direct.some(({ host, problem }) => host === holder && !problem)
   )
-    return `${start}, and answers well at its own address`
+    return `${ownerPhrase}, and answers well at its own address`
   const others = service.direct.filter(({ host }) => host !== holder)
-  const well = others.flatMap(({ host }) => (service.answersOn(host).or(false) ? host : []))
-  if (well.length > 0) return `${start}, but ${withVerb(well, 'answers', 'answer', 3)} well`
+  const working = others.flatMap(({ host }) => (service.answersOn(host).or(false) ? host : []))
+  if (working.length > 0) return `${ownerPhrase}, but ${withVerb(working, 'answers', 'answer', 3)} well`
   const failed = others.filter(({ host }) => !service.answersOn(host).or(true))
-  const alike = failed.flatMap(({ host, problem }) => (problem?.rule === reason ? host : []))
-  // No outlook if the server names its own cause, as a database does: "failover" could then mean that of the database.
-  const isOfAnswer: boolean = hasTrait(reason, 'answered') || hasTrait(reason, 'no reply')
+  const failingAlike = failed.flatMap(({ host, problem }) => (problem?.rule === reason ? host : []))
+  // The outlook needs an error response or no reply at all, and is omitted if the first action ends the fault (`hasOwnFix`).
+  // It is also omitted if the server names its own cause, as a database does: "failover" could then mean that of the database.
+  const isErrorOrSilence: boolean = hasTrait(reason, 'answered') || hasTrait(reason, 'no reply')
   const outlook: string =
-    isOfAnswer && !hasOwnFix && !values.namesCause ? ', so a failover would not help' : ''
-  if (alike.length > 0)
-    return `${start}, and ${withVerb(alike, 'fails', 'fail', 3)} in the same way${outlook}`
+    isErrorOrSilence && !hasOwnFix && !values.namesCause ? ', so a failover would not help' : ''
+  if (failingAlike.length > 0)
+    return `${ownerPhrase}, and ${withVerb(failingAlike, 'fails', 'fail', 3)} in the same way${outlook}`
   const unready = problems.filter(
     problem => problem.values.role === 'standby' && !isOfWebsite(problem) && problem.services?.has(service),
   )
   const failing = hostsOf([...failed, ...unready])
-  return failing.length === 0 ? start : `${start}, and ${withVerb(failing, 'fails', 'fail', 3)} too`
+  return failing.length === 0
+    ? ownerPhrase
+    : `${ownerPhrase}, and ${withVerb(failing, 'fails', 'fail', 3)} too`
 }
 
 /**
@@ -113,6 +118,7 @@ const maxLeadSeconds: number = 90
 function addProxyFix(problem: Problem, parts: ClusterParts): Problem {
   const { place, traffic, values, services: [service] = [] } = problem
   const failure = traffic?.kind === 'failed' ? traffic.impact.failure : undefined
+  // The status that clients get. A backend with invalid responses makes the proxy answer 502.
   const status = values.defect === 'invalid answers' ? 502 : (failure?.code ?? values.status)
   // With `status`, the proxy has only passed on the response of a server.
   if (service === undefined || status === undefined || failure?.kind === 'status') return problem
@@ -121,6 +127,7 @@ function addProxyFix(problem: Problem, parts: ClusterParts): Problem {
   const program = findProgram(parts.findDirector(host), service.key)
   if (program === undefined) return problem
   const logged: string = findOwnError(problem, service, program) ?? ''
+  // A known fix needs its status and its logged error. One without a pattern applies if the proxy has chosen the status itself.
   const found = findBalancer(program.name).errorFixes?.find(
     fix => fix.status === status && (fix.error?.test(logged) ?? failure?.kind === 'proxy'),
   )
@@ -149,5 +156,6 @@ function findOwnError(
   const names: string[] = about.websites?.map(website => website.replace(/\/.*/, '')) ?? []
   const named = service.websites.filter(website => website.names.some(name => names.includes(name)))
   const pools = new Set(about.pools ?? listPoolNames(named.length > 0 ? named : service.websites))
+  // `error.pools` are the pools whose servers have caused the error. If they are unknown, it counts.
   return error.pools?.some(pool => pools.has(pool)) === false ? undefined : error.text
 }

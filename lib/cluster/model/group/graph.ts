@@ -58,7 +58,10 @@ export class DependencyGraph {
     }
   }
 
-  /** Adds what the subjects depend on: the real servers of a service, and the instances of a VIP with all that they track. */
+  /**
+   * Adds what the subjects depend on: the real servers of a service, and the instances of a VIP with all that they track.
+   * A kind that the subjects already name stays as it is. An empty list becomes undefined, which stands for all.
+   */
   complete(subjects: Subjects<Service>): Subjects<Service> {
     const known = <T>(list: readonly T[]) => (list.length === 0 ? undefined : new Set(list))
     const { services } = subjects
@@ -82,7 +85,10 @@ export class DependencyGraph {
     }
   }
 
-  /** Yields a node, and everything that it depends on. */
+  /**
+   * Yields a node, and everything that it depends on. The table `dependencies` has the edges: the needed component (`on`),
+   * its hosts (`at`), and the condition under which it is needed (`if`). A node whose list of hosts is empty is skipped.
+   */
   *walk(node: DependencyNode): Generator<DependencyNode> {
     yield node
     for (const dependency of dependencies[node.part] ?? []) {
@@ -117,6 +123,7 @@ export class DependencyGraph {
       case 'behind NAT':
         // No service leads to this dependency. The empty set only matches the problems that name no service.
         return hosts.some(name => this.#behindNat.has(name)) ? { services: new Set() } : undefined
+      // The VIP owner serves a service itself. Only a service of IPVS has a `scheduler`.
       case 'local': {
         const isLocal = ({ scheduler, vip }: Service) =>
           scheduler === undefined && this.#parts.findVip(vip).holders.length > 0
@@ -137,6 +144,7 @@ export class DependencyGraph {
     }
   }
 
+  /** Returns the hosts of a dependency. On the same host, it returns the same array: trace.ts compares it by identity. */
   #locate(
     { hosts }: DependencyNode,
     { at }: Dependency,

@@ -21,6 +21,8 @@ type FaultDraft = Omit<Fault, 'impacts'>
 /**
  * Groups the problems into independent faults. Those that affect clients come first.
  * What could not be checked, and planned work, come last.
+ * It traces each problem to its root causes, and builds a draft for each group of equal causes. Consequences that only planned
+ * work explains, but does not excuse, become faults of their own. Last, it sorts the faults, and lists each consequence once.
  */
 export function groupFaults(problems: readonly Problem[], parts: ClusterParts): Fault[] {
   const isExpected = expectPlanned(parts)
@@ -29,7 +31,7 @@ export function groupFaults(problems: readonly Problem[], parts: ClusterParts): 
     origins.get(problem)?.causes.has(problem) ? 'causes' : 'explained',
   )
   const uncertain = new Set(explained.filter(each => origins.get(each)?.isCertain === false))
-  // Builds the fault of one group of causes.
+  // Builds the fault of one group of causes: none for an unconfirmed guess, and two if it is only planned on some hosts.
   const makeDrafts = (alike: readonly Problem[]): FaultDraft[] => {
     const [cause] = alike
     if (cause === undefined) return []
@@ -60,21 +62,21 @@ export function groupFaults(problems: readonly Problem[], parts: ClusterParts): 
       },
     ]
   }
-  const found = groupByFault(causes).flatMap(makeDrafts)
+  const drafts = groupByFault(causes).flatMap(makeDrafts)
   // Planned work must not hide the problem of another host, even if it may explain it.
-  const { excused = [], open = [] } = Object.groupBy(found, ({ isPlanned }) =>
+  const { excused = [], open = [] } = Object.groupBy(drafts, ({ isPlanned }) =>
     isPlanned ? 'excused' : 'open',
   )
-  const shown = new Set(open.flatMap(({ consequences }) => consequences))
-  const hidden = new Set(
+  const ofOpenFaults = new Set(open.flatMap(({ consequences }) => consequences))
+  const unexcused = new Set(
     excused.flatMap(({ alike, consequences }) =>
       consequences.filter(
         consequence =>
           !isExpected(consequence) && !(consequence.place === 'service' && alike.some(isWebsiteInDowntime)),
       ),
     ),
-  ).difference(shown)
-  const ranked = [...found, ...groupByFault([...hidden]).flatMap(makeDrafts)].toSorted(
+  ).difference(ofOpenFaults)
+  const ranked = [...drafts, ...groupByFault([...unexcused]).flatMap(makeDrafts)].toSorted(
     orderBy(
       each => each.isPlanned,
       each => !each.hurtsUsers,
@@ -84,7 +86,7 @@ export function groupFaults(problems: readonly Problem[], parts: ClusterParts): 
     ),
   )
   // A consequence of two faults is listed once.
-  const listed = new Set(hidden)
+  const listed = new Set(unexcused)
   return ranked.map(draft => {
     const consequences = draft.consequences.filter(consequence => !listed.has(consequence))
     for (const consequence of consequences) listed.add(consequence)
@@ -118,6 +120,7 @@ function stateOf(cause: Problem, consequences: readonly Problem[]): State {
 /** Returns the key by which causes merge into one fault, such as the same rule on several real servers. */
 function keyOf(problem: Problem): string {
   const { rule, variant, place, shows, servers = [], trackers, values, check } = problem
+  // Hosts that give no result for the same reason are one fault.
   if (hasTrait(rule, 'no result')) return `${rule} ${values.reason}`
   if (isOfWebsite(problem)) {
     // The variant of `certificate-expires` is the expiry time, so the same certificate on several VIPs is one fault.
@@ -127,13 +130,14 @@ function keyOf(problem: Problem): string {
   if (place === 'real server') return `${place} ${rule}`
   // The rules of a failing tracker only differ in who has the VIP afterwards, so the key omits the rule.
   if (shows === 'tracker' && trackers !== undefined) return `${shows} ${[...trackers].toSorted().join()}`
-  const about = [...servers].toSorted().join()
+  const serverNames = [...servers].toSorted().join()
+  // Failing services are one fault if they blame the same real servers. Without these, or in an outage, the reason counts.
   if (shows === 'service')
-    return `${place} ${about === '' || isOutage(problem) ? (values.reason ?? rule) : about}`
+    return `${place} ${serverNames === '' || isOutage(problem) ? (values.reason ?? rule) : serverNames}`
   // Two errors of a kind in one file are two places to correct, but one piece of work.
   return check === 'check_keepalived_config'
     ? rule
-    : `${place} ${rule} ${variant} ${about} ${problem.about.pools ?? ''}`
+    : `${place} ${rule} ${variant} ${serverNames} ${problem.about.pools ?? ''}`
 }
 
 /** Returns the worst impact on clients. What the checks of services have seen counts more than what other checks expect. */
@@ -148,7 +152,7 @@ function countFailing(draft: FaultDraft): number {
 
 /**
  * True if the checks only know what clients get, but not why. With `namesCause`, the server has said why.
- * A variant names failing servers.
+ * A variant names failing servers, and `wrong-source` (a response from another address) points to the return path.
  */
 export function isUnexplained({ rule, shows, variant, state, values }: Problem): boolean {
   if (rule === 'wrong-source' || values.namesCause) return false
@@ -163,12 +167,16 @@ function expectPlanned(parts: ClusterParts): (problem: Problem) => boolean {
     directors.flatMap(director => (canHold(director, usesVrrp) === ability ? director.name : [])),
   )
   // A downtime does not excuse the last director that can hold the VIPs. A run on one host cannot know if it is the last.
-  const [last, ...others] = able.length > 0 ? able : unknown
-  const planned = new Set(names.filter(name => name !== last || others.length > 0 || isOneHost))
+  const [firstCandidate, ...otherCandidates] = able.length > 0 ? able : unknown
+  const planned = new Set(
+    names.filter(name => name !== firstCandidate || otherCandidates.length > 0 || isOneHost),
+  )
   const isAnyPlanned = (...names: readonly (string | undefined)[]) =>
     names.some(name => planned.has(name ?? ''))
   return ({ rule, host, peer, place, servers, values }) => {
+    // The rule has already matched the problem with the downtime of a website, a pool or its servers.
     if (values.downtime !== undefined) return true
+    // Planned work on any director explains a VIP on an unexpected one.
     if (hasTrait(rule, 'unexpected role')) return isAnyPlanned(...able, ...unknown, ...absent)
     // Each restart of a director changes the roles of the others, but its absence does not.
     if (rule === 'flapping' && isAnyPlanned(...able)) return true

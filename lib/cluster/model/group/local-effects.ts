@@ -12,7 +12,10 @@ import { doClientsNotice, findServedBy, isOfWebsite, type Problem } from '../pro
 /** True if the first problem explains the second one. */
 type CauseTest = (cause: Problem, effect: Problem, all: readonly Problem[], parts: ClusterParts) => boolean
 
-/** For the rule of an effect: the test that recognizes its cause. A dead service and the script that notices it are one fault. */
+/**
+ * For the rule of an effect: the test that recognizes its cause. A dead service and the script that notices it are one fault.
+ * `values.role` is `holder` or `standby` in a finding about a service that a director serves itself.
+ */
 const causeTests = new Map<string, CauseTest>(
   Object.entries({
     'commits-hang': isReplicaLost,
@@ -42,6 +45,7 @@ export function listLocalEffects(cause: Problem, all: readonly Problem[], parts:
 function isDeadService(cause: Problem, _: Problem, all: readonly Problem[]): boolean {
   const { host, rule, state, values } = cause
   if (findServedBy(cause) !== 'director' || state === 'UNKNOWN' || isOfWebsite(cause)) return false
+  // A finding of a standby has the rule behind it in `reason`.
   const reason: RuleId = values.reason ?? rule
   const isDead: boolean =
     hasTrait(reason, 'no socket') || reason === 'not-accepted' || rule === 'standby-failed'
@@ -57,6 +61,7 @@ function isReplicaLost(cause: Problem, { variant, services = new Set() }: Proble
   const isDead: boolean = values.role === 'standby' && hasTrait(values.reason ?? rule, 'no socket')
   const isLost: boolean = isDead || rule === 'replica-outdated' || hasTrait(rule, 'silent host')
   if (variant !== 'replica' || place !== 'director' || !isLost) return false
+  // The directors run the database themselves if neither IPVS (a `scheduler`) nor a proxy (pools) serves it.
   return [...services].some(
     service =>
       service.scheduler === undefined &&

@@ -22,7 +22,10 @@ interface ProblemOrigin {
   readonly isCertain: boolean
 }
 
-/** Follows each problem back to its causes. */
+/**
+ * Returns the root causes of each problem. It links the problems, and chooses for each one which links count. Then it resolves
+ * them in rounds, from the roots to their effects. A need is one service or VIP of a problem for which a cause must be found.
+ */
 export function traceOrigins(problems: readonly Problem[], parts: ClusterParts): Map<Problem, ProblemOrigin> {
   const needs = linkCauses(problems, parts)
   const needsOf = (problem: Problem) => needs.get(problem) ?? []
@@ -36,7 +39,7 @@ export function traceOrigins(problems: readonly Problem[], parts: ClusterParts):
         isProven,
         isCertain,
         () => true,
-      ].find(counts => selectLinks(needsOf(problem), counts) !== undefined),
+      ].find(passes => selectLinks(needsOf(problem), passes) !== undefined),
     ]),
   )
   const origins = new Map<Problem, ProblemOrigin>()
@@ -48,27 +51,29 @@ export function traceOrigins(problems: readonly Problem[], parts: ClusterParts):
       needsOf(problem),
       link => origins.has(link.cause) && linkFilters.get(problem)?.(link) === true,
     )
-    const before = links?.flatMap(({ cause }) => origins.get(cause) ?? []) ?? []
-    const causes = new Set(uniq(before).flatMap(origin => [...origin.causes]))
-    return links && { causes, isCertain: links.every(isCertain) && before.every(origin => origin.isCertain) }
+    const upstream = links?.flatMap(({ cause }) => origins.get(cause) ?? []) ?? []
+    const causes = new Set(uniq(upstream).flatMap(origin => [...origin.causes]))
+    return (
+      links && { causes, isCertain: links.every(isCertain) && upstream.every(origin => origin.isCertain) }
+    )
   }
   for (const problem of problems) if (linkFilters.get(problem) === undefined) markAsRoot(problem)
   while (origins.size < problems.length) {
-    const open = problems.filter(problem => !origins.has(problem))
-    const settled = open.map(problem => [problem, settle(problem)] as const)
+    const unresolved = problems.filter(problem => !origins.has(problem))
+    const settled = unresolved.map(problem => [problem, settle(problem)] as const)
     for (const [problem, origin] of settled) if (origin !== undefined) origins.set(problem, origin)
     if (settled.some(([, origin]) => origin !== undefined)) continue
     // No progress means a cycle, as with two services that have the same broken real server. One member becomes the root.
     const causesOf = (problem: Problem) =>
       needsOf(problem).flatMap(({ links }) => links.map(({ cause }) => cause))
     // The choice must not depend on the order of the problems.
-    const ranked = open.toSorted(
+    const ranked = unresolved.toSorted(
       (one, other) =>
         places.indexOf(other.place) - places.indexOf(one.place) ||
         Number(one.host > other.host) - Number(one.host < other.host),
     )
     const mutual = ranked.find(each => causesOf(each).some(cause => causesOf(cause).includes(each)))
-    for (const each of [mutual ?? open.slice(0, 1)].flat()) markAsRoot(each)
+    for (const each of [mutual ?? unresolved.slice(0, 1)].flat()) markAsRoot(each)
   }
   return origins
 }
@@ -84,19 +89,19 @@ function isGrave(link: CauseLink): boolean {
   return isProven(link) && place !== 'service' && !isSmallMistake && findRule(check, rule)?.clients !== 'slow'
 }
 
-/** Returns the links that pass the filter `counts` and meet all needs; undefined if a need stays open, or if there is none. */
+/** Returns the links for which `passes` is true, if they meet all needs; undefined if a need stays open, or if there is none. */
 function selectLinks(
   needs: readonly CauseRequirement[],
-  counts: (link: CauseLink) => boolean,
+  passes: (link: CauseLink) => boolean,
 ): CauseLink[] | undefined {
   const used: CauseLink[][] = []
   for (const need of needs) {
-    const links = need.links.filter(counts)
+    const links = need.links.filter(passes)
     // A cause for all servers wins: if no packet gets as far as the real servers, their own faults are not the cause.
-    const whole = links.filter(({ servers }) => servers === undefined)
+    const forAll = links.filter(({ servers }) => servers === undefined)
     const covered = () => new Set(links.flatMap(({ servers = [] }) => [...servers]))
-    if (links.length === 0 || (whole.length === 0 && !need.servers.isSubsetOf(covered()))) return undefined
-    used.push(whole.length > 0 ? whole : links)
+    if (links.length === 0 || (forAll.length === 0 && !need.servers.isSubsetOf(covered()))) return undefined
+    used.push(forAll.length > 0 ? forAll : links)
   }
   return needs.length === 0 ? undefined : used.flat()
 }
@@ -130,35 +135,35 @@ const forAllVips: readonly ClusterComponent[] = ['host', 'reach', 'way', 'health
  */
 const maxFollowed = 5_000
 
-/** Finds the possible causes of each problem. */
+/** Finds the possible causes of each problem: in the graph, by `explains`, and for two differing files among their mistakes. */
 function linkCauses(problems: readonly Problem[], parts: ClusterParts): Map<Problem, CauseRequirement[]> {
   const graph = new DependencyGraph(parts)
-  const located = new Map<string, Problem[]>()
+  const byComponent = new Map<string, Problem[]>()
   const keyOf = (part: ClusterComponent, host: string | undefined) =>
     host === undefined ? part : `${part}/${host}`
   for (const problem of problems)
     for (const part of listBroken(problem))
       for (const host of isShared(part) ? [undefined] : [problem.host, problem.peer ?? []].flat())
-        located.getOrInsert(keyOf(part, host), []).push(problem)
+        byComponent.getOrInsert(keyOf(part, host), []).push(problem)
   const findAt = ({ part, hosts = [] }: DependencyNode) =>
-    (isShared(part) ? [undefined] : hosts).flatMap(host => located.get(keyOf(part, host)) ?? [])
+    (isShared(part) ? [undefined] : hosts).flatMap(host => byComponent.get(keyOf(part, host)) ?? [])
   // The problems that name their effects explicitly.
-  const naming = problems.filter(({ explains }) => explains?.length)
+  const withExplains = problems.filter(({ explains }) => explains?.length)
   const unhealthy = new Set(
     problems.flatMap(({ shows, servers = [] }) =>
       shows === 'member' || shows === 'pool' ? [...servers] : [],
     ),
   )
   const findMisreadings = indexMisreadings(problems)
-  const followed = new Map<string, number>()
+  const tracedByHost = new Map<string, number>()
 
   const findNeeds = (symptom: Problem): CauseRequirement[] => {
-    const named = naming.filter(cause => cause !== symptom && isListedInExplains(cause, symptom))
-    if (symptom.shows === undefined && named.length === 0 && symptom.peer === undefined) return []
-    const before = followed.get(symptom.host) ?? 0
-    if (before >= maxFollowed) return []
+    const namingCauses = withExplains.filter(cause => cause !== symptom && isListedInExplains(cause, symptom))
+    if (symptom.shows === undefined && namingCauses.length === 0 && symptom.peer === undefined) return []
+    const traced = tracedByHost.get(symptom.host) ?? 0
+    if (traced >= maxFollowed) return []
     const pieces = splitSymptom(symptom)
-    followed.set(symptom.host, before + pieces.length)
+    tracedByHost.set(symptom.host, traced + pieces.length)
     return pieces.map(piece => {
       const subjects = graph.complete(piece)
       const nodes = listNodes(symptom, subjects, unhealthy, graph)
@@ -168,7 +173,7 @@ function linkCauses(problems: readonly Problem[], parts: ClusterParts): Map<Prob
             .filter(cause => liesOn(node, cause, symptom, parts))
             .flatMap(cause => linkAt(node, cause, symptom) ?? []),
         ),
-        ...named.flatMap(cause => linkByName(cause, symptom, subjects) ?? []),
+        ...namingCauses.flatMap(cause => linkByName(cause, symptom, subjects) ?? []),
         ...findMisreadings(symptom, piece).flatMap(cause => linkMisreading(cause, symptom) ?? []),
       ]
       const fitting = symptom.rule === 'wrong-source' ? links.filter(skipsDirector) : links
@@ -186,18 +191,18 @@ function skipsDirector({ cause: { breaks = [] } }: CauseLink): boolean {
   return breaks.includes('gateway')
 }
 
-/** Returns the components at which a problem may be a cause. */
+/** Returns the components at which a problem may be a cause: its `breaks`, and for most problems of a host also `other`. */
 function listBroken(problem: Problem): Set<ClusterComponent> {
   const { breaks, state, check, rule, peer, place } = problem
-  const parts = new Set(breaks)
-  if (peer === undefined && isMistakeInFile(check, rule)) parts.add('file')
-  if (state === 'UNKNOWN' || place === 'service') return parts
-  if (place === 'VIP') return breaks === undefined ? parts.add('VIP') : parts
+  const components = new Set(breaks)
+  if (peer === undefined && isMistakeInFile(check, rule)) components.add('file')
+  if (state === 'UNKNOWN' || place === 'service') return components
+  if (place === 'VIP') return breaks === undefined ? components.add('VIP') : components
   const { vips, services, servers, instances, trackers } = problem
   // No service depends on a backup of keepalived.conf, or on a line outside the blocks of instances and servers.
   const isAside =
     check === 'check_keepalived_config' && !(vips ?? services ?? servers ?? instances ?? trackers)
-  return isAside ? parts : parts.add('other')
+  return isAside ? components : components.add('other')
 }
 
 /**
@@ -230,8 +235,8 @@ function listNodes(
   const hosts = place === 'service' ? [...(subjects.servers ?? [])] : [host]
   const nodes = [...graph.walk({ part, hosts, subjects, isCertain: true })]
   if (part !== 'reach' && part !== 'agent') return nodes
-  // A host that the monitoring host cannot reach: if the directors miss it too, only its own components can be the cause.
-  // Otherwise only certain dependencies count.
+  // The monitoring host cannot reach this host or its agent. If the directors miss it too, only its own components can be the
+  // cause: their nodes have the identical array `hosts`. Otherwise only certain dependencies count.
   return nodes.filter(node => (unhealthy.has(host) ? node.hosts === hosts : node.isCertain))
 }
 
@@ -246,13 +251,14 @@ function liesOn(
   if (cause.shows === symptom.shows || isListedInExplains(symptom, cause)) return false
   if (part === 'file') return canCause(cause, symptom)
   // Neither a standby nor a difference between two files matters while a director has the VIP.
-  const isSafe = (vip: string) =>
+  const isHeld = (vip: string) =>
     findVip(vip).holders.length > 0 &&
     (cause.peer !== undefined || !findVip(vip).holders.includes(cause.host))
-  if (part === 'holder' && cause.place === 'director' && subjects.vips?.values().every(isSafe)) return false
+  if (part === 'holder' && cause.place === 'director' && subjects.vips?.values().every(isHeld)) return false
   if (subjects.trackers === undefined && needsKnownTracker(cause, symptom)) return false
-  // The instances of a problem already tell which VIPs need its interface or tracker.
-  const isTracked =
+  // A cause on a director must name an interface or tracker that the subjects use. That test is skipped if the cause names
+  // instances and the symptom is that of a VIP or service (a shared component): the instances already tell which VIPs need it.
+  const comparesTrackers =
     cause.place === 'director' &&
     (part === 'interface' || part === 'tracker' || part === 'other') &&
     (cause.instances === undefined || !isShared(symptom.shows))
@@ -260,13 +266,14 @@ function liesOn(
     'services',
     ...(ofSomeServers.includes(part) ? (['servers'] as const) : []),
     ...(forAllVips.includes(part) ? [] : (['vips', 'instances'] as const)),
-    ...(isTracked ? (['interfaces', 'trackers'] as const) : []),
+    ...(comparesTrackers ? (['interfaces', 'trackers'] as const) : []),
   ])
 }
 
 /**
- * True if a mistake in a script can only explain a symptom that is known to track it.
- * But a grave one also explains an error in the log that names no script.
+ * True if the cause is a mistake in a script block, and can only explain a symptom that is known to track that script.
+ * That holds for the symptom of a VIP or service, and for a cause that is a mere WARNING of the basis `lint`.
+ * A graver mistake also explains an error in the log that names no script.
  */
 function needsKnownTracker(cause: Problem, symptom: Problem): boolean {
   const { check, trackers, instances, state } = cause
@@ -294,6 +301,7 @@ function linkAt(
   symptom: Problem,
 ): CauseLink | undefined {
   const servers = ofSomeServers.includes(part) ? cause.servers : undefined
+  // A problem whose rule lists what it breaks is no cause of anything else.
   if (part === 'other' && cause.breaks?.includes('other') === false) return undefined
   // A faulty script without a tracker is a notify script, which only may be the cause.
   const isUntracked = part === 'tracker' && cause.trackers === undefined && symptom.shows !== 'tracker'
@@ -307,12 +315,13 @@ function linkAt(
 
 /** Links a cause with an effect that its rule names explicitly. */
 function linkByName(cause: Problem, effect: Problem, subjects: Subjects<Service>): CauseLink | undefined {
-  // linkTraffic() has compared their pools and servers already.
+  // For an effect in the traffic of clients, linkTraffic() has compared the pools and servers already.
   if (hasTrait(effect.rule, 'of traffic')) return { cause, isCertain: true }
   const isAboutServers =
     cause.servers !== undefined && subjects.servers !== undefined && effect.place !== 'VIP'
   const isOfHost = ({ place, peer }: Problem) =>
     (place === 'director' || place === 'real server') && peer === undefined
+  // The cause must be on the same host for an effect on a real server, and if both problems only concern their own host.
   const staysOnHost =
     effect.place === 'real server' ||
     (isOfHost(cause) && isOfHost(effect) && !isShared(effect.shows) && !isAboutServers)
@@ -348,6 +357,7 @@ function listServersToExplain(
 /**
  * Returns a function that finds the mistakes which may explain a difference between two files, because keepalived drops what it
  * cannot parse. A mistake that both files have does not count, nor a less severe one, which would hide the difference.
+ * `missingFrom` is the director that lacks the setting, so only its mistakes count. A lower severity() is worse.
  */
 function indexMisreadings(
   problems: readonly Problem[],
@@ -371,7 +381,7 @@ function indexMisreadings(
         ].filter(problem => severity(problem.state) <= severity(state))
 }
 
-/** True if a mistake in a file concerns these subjects. A mistake stays in its block, unless its rule says otherwise. */
+/** True if a mistake in a file concerns these subjects. A mistake stays in its block, unless its rule has `leavesBlock`. */
 function concerns(mistake: Problem, piece: Subjects<Service>): boolean {
   if ('leavesBlock' in (findRule(mistake.check, mistake.rule) ?? {})) return true
   const isOfInstance = ({ instances, services }: Subjects<Service>) =>

@@ -25,6 +25,8 @@ export interface TrafficLinks {
 /**
  * Finds the duplicates and the causes of the traffic problems. Each traffic finding has one problem for its impact (at the place
  * `service`), and may have one for its outliers. The largest comes first, because its server may explain the smaller ones.
+ * An impact is dropped if a failed test request shows more, or if it is misleading. Otherwise it replaces the test requests that
+ * it covers, and gets its causes: other problems that may explain it, or else its outliers. The rest are duplicates.
  */
 export function linkTraffic(problems: readonly Problem[]): TrafficLinks {
   const kept = new Set(problems.filter(({ traffic }) => traffic === undefined))
@@ -36,8 +38,8 @@ export function linkTraffic(problems: readonly Problem[]): TrafficLinks {
     .toSorted(orderBy(({ finding }) => -finding.impact.failed))
   for (const { impact, finding } of impacts) {
     const others: Problem[] = [...kept]
-    const symptoms: Problem[] = others.filter(other => isTestOfSamePath(other, finding, impact))
-    if (symptoms.some(symptom => showsMore(symptom, finding) && !isWorse(impact, symptom))) continue
+    const failedTests: Problem[] = others.filter(other => isTestOfSamePath(other, finding, impact))
+    if (failedTests.some(symptom => showsMore(symptom, finding) && !isWorse(impact, symptom))) continue
     if (
       others.some(
         other =>
@@ -45,10 +47,10 @@ export function linkTraffic(problems: readonly Problem[]): TrafficLinks {
       )
     )
       continue
-    for (const symptom of symptoms) if (isCovered(symptom, finding, impact)) kept.delete(symptom)
-    const known: Problem[] = others.filter(other => mayExplain(other, finding, impact))
+    for (const symptom of failedTests) if (isCovered(symptom, finding, impact)) kept.delete(symptom)
+    const otherCauses: Problem[] = others.filter(other => mayExplain(other, finding, impact))
     const outliers: Problem[] = problems.filter(problem => problem.traffic === finding && problem !== impact)
-    for (const cause of known.length > 0 ? known : outliers) {
+    for (const cause of otherCauses.length > 0 ? otherCauses : outliers) {
       kept.add(cause)
       effects.getOrInsert(cause, []).push(`${impact.rule}:${impact.variant}`)
     }
@@ -67,6 +69,7 @@ function isWorse(one: Problem, other: Problem): boolean {
 
 /** True if the traffic problem replaces this failed test request. */
 function isCovered(symptom: Problem, finding: TrafficFinding, impact: Problem): boolean {
+  // Slow traffic does not cover a request that fails.
   if (finding.kind === 'slow' && symptom.clients !== 'slow') return false
   const { status, reason } = symptom.values
   // A test request only meets an error status by chance. So it is replaced even if it is worse, or the state would flap.
@@ -78,6 +81,7 @@ function isCovered(symptom: Problem, finding: TrafficFinding, impact: Problem): 
 function isTestOfSamePath(problem: Problem, { pool, websites }: TrafficFinding, impact: Problem): boolean {
   const { place, rule, values, about, services = new Set<Service>() } = problem
   if (place !== 'service' || !doClientsNotice(problem) || hasTrait(rule, 'of traffic')) return false
+  // The traffic does not show a bad certificate. `reason` is the rule behind a summarizing finding.
   if (hasTrait(values.reason ?? rule, 'certificate')) return false
   if (about.websites !== undefined) return about.websites.every(name => websites.includes(name))
   return [...services].some(
@@ -114,14 +118,20 @@ function showsMore(symptom: Problem, { impact, kind }: TrafficFinding): boolean 
   // `namesCause`: the server has explained the failure in its response.
   if (servers !== undefined || values.namesCause) return true
   const reason = values.reason ?? rule
+  // A response with the wrong content has a good status in the log.
   if (hasTrait(reason, 'wrong content')) return true
   // Far more failures than test requests could cause show more than the one request to a website.
   if (isOfWebsite(symptom) && kind === 'failed' && impact.failed > 3 * testRequestsPerRun) return false
   const isAll: boolean = isOutage(symptom) || clients === 'all fail'
+  // An outage shows more if the traffic is only slow, fails nearly completely too, or lacks the clients that cannot connect.
   return isAll && (kind === 'slow' || shareOf(impact) >= nearlyAll || hasTrait(reason, 'no connection'))
 }
 
-/** True if another problem affects the same clients, and is closer to the cause. */
+/**
+ * True if another problem affects the same clients, and is closer to the cause.
+ * It must be about the same services and pool. One that names servers must name an outlier, or without outliers a server of the
+ * pool. Any other one must be about the VIP or this director, and cannot explain why only some servers fail.
+ */
 function mayExplain(cause: Problem, finding: TrafficFinding, impact: Problem): boolean {
   const { tree, pool, outliers } = finding
   const { place, host, state, about, servers, services } = cause
@@ -133,7 +143,8 @@ function mayExplain(cause: Problem, finding: TrafficFinding, impact: Problem): b
   if (services?.size && services.isDisjointFrom(impact.services ?? new Set())) return false
   if (pool !== undefined && about.pools?.includes(pool.name) === false) return false
   const suspects = findOutliers(finding) ?? pool?.servers ?? []
-  // One host may have another name in each pool.
+  // One host may have another name in each pool, so the outlier of another finding also matches by its host.
+  // That does not hold for the director, whose local servers may be different programs.
   const isNamed = ({ name, host: own }: Server): boolean =>
     servers?.has(name) ||
     servers?.has(own ?? '') ||

@@ -17,6 +17,7 @@ import { toOwnReport } from '#wire/summarize.ts'
 
 type Of<Kind extends CollectionError['kind']> = Extract<CollectionError, { readonly kind: Kind }>
 
+/** Returns at most one report for each collection error. The host '' means that it concerns the monitoring host. */
 export function readCollectionErrors(snapshot: Snapshot): Report[] {
   return (snapshot.collectionErrors ?? []).flatMap((collectionError): Report | [] => {
     const finding: Finding | undefined = judgeCollectionError(collectionError, snapshot)
@@ -88,6 +89,7 @@ function judgeCollectionError(collectionError: CollectionError, snapshot: Snapsh
 /**
  * Reports a director that has not sent its configuration (`silence` says why), unless another problem explains that.
  * A copy of its file on the monitoring host is enough, except with --configuration.
+ * A rule with the trait `hides configuration` is such an explanation. `isOld`: the agent is too old to describe its director.
  */
 function reportUndescribed(
   { host, isOld, usesSsh }: Of<'no description'>,
@@ -130,6 +132,9 @@ function reportCopies({ hosts, file, setting, isInSiteFile }: Of<'outdated copie
   })
 }
 
+/**
+ * Reports ports of VIPs without a test request. `serving` and `lacking` are the directors that serve the first one, or do not.
+ */
 function reportPorts({ ports: [first = '', ...others], serving, lacking }: Of<'unmonitored ports'>): Finding {
   const { host: vip, port } = parseEndpoint(first) ?? {}
   const serve: string = `${withVerb(serving, 'serves', 'serve', 3)} ${first}`
@@ -151,6 +156,7 @@ function reportPorts({ ports: [first = '', ...others], serving, lacking }: Of<'u
   })
 }
 
+/** Reports that the generated monitoring objects are outdated. `isComplete`: `command` prints the further steps itself. */
 function reportObjects(
   { added, removed, command, isComplete }: Of<'outdated objects'>,
   { layout }: Snapshot,

@@ -25,6 +25,7 @@ const maxPerHost: number = 200
 export function readFindings(snapshot: Snapshot, parts: ClusterParts): Problem[] {
   const withTree = new Set(listProxyTrees(parts).map(({ director }) => director))
   const tunnels: Tunnels = indexTunnels(snapshot, parts)
+  // The rules with the trait `of backend` are about the pools of a proxy.
   const hasFacts = (finding: Problem): boolean =>
     hasTrait(finding.rule, 'of backend') ? withTree.has(finding.host) : isOfKnownTunnel(finding, tunnels)
   const all: Problem[] = snapshot.reports
@@ -35,7 +36,8 @@ export function readFindings(snapshot: Snapshot, parts: ClusterParts): Problem[]
 
 export function readSentProblem(sent: SentProblem, origin: Origin, parts: ClusterParts): Problem {
   const { rule, state, phrase: text = sent.text } = sent
-  // The reason becomes the variant, because a cause can only name its effects as `RULE:VARIANT`.
+  // `standby-unready` has the rule behind it in `values.reason`. That becomes the variant, because a cause can only name its
+  // effects as `RULE:VARIANT`.
   const variant: string | undefined = rule === 'standby-unready' ? sent.values?.reason : sent.variant
   return locate({ rule, variant, state, text, ...readData(sent, origin.check) }, origin, parts)
 }
@@ -61,6 +63,7 @@ function locate(content: Content, origin: Origin, parts: ClusterParts): Problem 
     servers: new Set([host]),
     services: subjects.services ?? parts.index.findServed(host, content.values),
   }
+  // A `guess` is a rule that only counts while a VIP fails for no proven reason.
   const isAssumed: boolean = hasTrait(content.rule, 'guess') || assumesInterface(content)
   return {
     ...content,
@@ -76,14 +79,19 @@ function locate(content: Content, origin: Origin, parts: ClusterParts): Problem 
 }
 
 /**
- * True if a finding about the return path of a VIP owner rests on an assumption: its check can only guess the interface on which
- * clients arrive. Only some cases of `no-route-back`, such as a missing route, are certain.
+ * True if a finding about the return path (`way back`) of a VIP owner rests on an assumption: its check can only guess the
+ * interface on which clients arrive. `no-route-back` is certain, as for a missing route, unless it blames a route that exists:
+ * one through a `gateway`, or with the `cause` `device NAME` or `detour GATEWAY`.
  */
 function assumesInterface({ rule, values: { role, cause, gateway } }: Content): boolean {
   if (role !== 'holder' || !hasTrait(rule, 'way back')) return false
   return rule !== 'no-route-back' || gateway !== undefined || /^(?:device|detour) /.test(`${cause}`)
 }
 
+/**
+ * Returns where to search for the problem. A check on a host that has no result (UNKNOWN, `no result`) only concerns that host.
+ * check_lvs_realserver also runs on a director that serves a VIP itself, and findServedBy() tells these findings apart.
+ */
 function findPlace({ rule, state, values }: Content, { host, check }: Origin, parts: ClusterParts): Place {
   if (check === 'check_vip_service') return 'service'
   if (check === 'check_vip_ping' || (check === 'check_vip_conflict' && state !== 'UNKNOWN')) return 'VIP'

@@ -21,7 +21,7 @@ export function readLayout(snapshot: Snapshot): Layout {
  * description gets that address, and the service gets the servers of the VIP owner, because only they serve clients.
  */
 function readOwnServers({ layout, sources = [], views }: Snapshot): Pick<Layout, 'directors' | 'services'> {
-  const found = findOwnServers(
+  const ownServers = findOwnServers(
     sources.map(({ name, model, description }) => ({
       name,
       model,
@@ -29,11 +29,11 @@ function readOwnServers({ layout, sources = [], views }: Snapshot): Pick<Layout,
       isDescribed: description !== undefined,
     })),
   )
-  if (found.length === 0) return layout
+  if (ownServers.length === 0) return layout
   const listHeld = (name: string): string[] =>
     views.flatMap(({ host, instances = [] }) => (host === name ? instances.flatMap(({ held }) => held) : []))
-  const active = new Map(
-    found.flatMap(({ director, block }) => {
+  const serversOfVipOwner = new Map(
+    ownServers.flatMap(({ director, block }) => {
       const held = listHeld(director.name)
       return listServices([{ virtualServers: [block] }]).flatMap(({ key, vip = '', servers }) =>
         held.includes(vip) ? [[key, servers] as const] : [],
@@ -41,14 +41,14 @@ function readOwnServers({ layout, sources = [], views }: Snapshot): Pick<Layout,
     }),
   )
   const directors = layout.directors.map(each => {
-    const own = found.flatMap(({ director, address }) =>
+    const own = ownServers.flatMap(({ director, address }) =>
       director.name === each.name && !director.isDescribed ? address : [],
     )
     return { ...each, addresses: uniq([...each.addresses, ...own]) }
   })
   const services = layout.services.map(service => ({
     ...service,
-    servers: active.get(service.key) ?? service.servers,
+    servers: serversOfVipOwner.get(service.key) ?? service.servers,
   }))
   return { directors, services }
 }
@@ -62,6 +62,7 @@ function joinMarks(services: Layout['services'], { sources = [], views }: Snapsh
     views.some(({ host, instances = [] }) => host === name && instances.some(({ held }) => held.length > 0))
   const active = sources.find(({ name }) => isActive(name)) ?? sources[0]
   if (active === undefined) return services
+  // translateKey() returns the mark that the active director uses for the same clients. Any other key stays as it is.
   const byKey = Map.groupBy(services, ({ key }) => translateKey(key, active, { directors: sources }))
   if (byKey.size === services.length) return services
   // The site file names the address of only one of them.
@@ -76,6 +77,7 @@ function joinMarks(services: Layout['services'], { sources = [], views }: Snapsh
  * That would look like a split brain, or would hide that the other director is not monitored.
  */
 export function findDuplicateHost({ sources = [] }: Snapshot): Snapshot['problem'] {
+  // `silence` marks a director that has not described itself in this run.
   const described = sources.filter(({ silence, description }) => !silence && description?.addresses.length)
   const keyOf = ({ description: each }: DirectorConfiguration) =>
     JSON.stringify([each?.hostName, each?.addresses, each?.file, each?.configId])

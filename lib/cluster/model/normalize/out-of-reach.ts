@@ -59,7 +59,10 @@ function observeReach(snapshot: Snapshot): Reachability {
   return { ...listHosts(snapshot, findVip), findVip, services, index }
 }
 
-/** Finds the real servers and gateway VIPs to which the monitoring host has no path. */
+/**
+ * Returns the gap for each real server (by name) and VIP (by address) to which the monitoring host has no path.
+ * These are the hosts that the site file declares unreachable, those of silent networks, and silent VIPs that no client uses.
+ */
 function findOutOfReach(snapshot: Snapshot): Map<string, Gap> {
   const silences = new Map(
     snapshot.reports.flatMap(({ host, check, problems }) => {
@@ -76,6 +79,7 @@ function findOutOfReach(snapshot: Snapshot): Map<string, Gap> {
   const reach: Reachability = observeReach(snapshot)
   for (const { name, agent } of listUnreached(silences, reach, snapshot))
     unreached.set(name, agent.or(false) ? gaps.ping : gaps.server)
+  // A VIP that answers ARP is within reach, although it does not answer ping.
   for (const vip of snapshot.layout.vips.map(reach.findVip))
     if (
       silences.has(vip.address) &&
@@ -104,6 +108,7 @@ export function replaceUnreachableReports(snapshot: Snapshot): readonly Report[]
   return [...reports, ...[...unreached].map(([host, gap]) => ({ ...own, host, unchecked: [gap] }))]
 }
 
+/** True if a host check has got no response at all. With `own-network`, the route or firewall of the monitoring host is why. */
 function isSilence({ rule }: SentProblem): boolean {
   return rule === 'own-network' || hasTrait(rule, 'silent host')
 }
@@ -115,16 +120,16 @@ function listUnreached(
   snapshot: Snapshot,
 ): ClusterRealServer[] {
   // A ping without a result, as on an overloaded host, says nothing about the network.
-  const asked = new Set(
+  const withResult = new Set(
     snapshot.reports.flatMap(({ host, state }) => (state !== 'UNKNOWN' || silences.has(host) ? host : [])),
   )
   const findNetwork = ({ addresses: [address = ''] }: ClusterRealServer) =>
     networkOf(address, usualPrefix[familyOf(address)])
   // In a large cluster, only suspect servers are probed. Without NAT, their silence says nothing about their whole network.
-  const tried = new Set(snapshot.reports.map(({ host }) => host))
-  const partlyProbed = new Set(reach.realServers.filter(({ name }) => !tried.has(name)).map(findNetwork))
+  const withReport = new Set(snapshot.reports.map(({ host }) => host))
+  const partlyProbed = new Set(reach.realServers.filter(({ name }) => !withReport.has(name)).map(findNetwork))
   const pinged = reach.realServers.filter(
-    server => asked.has(server.name) && (server.isBehindNat || !partlyProbed.has(findNetwork(server))),
+    server => withResult.has(server.name) && (server.isBehindNat || !partlyProbed.has(findNetwork(server))),
   )
   const reached: ReadonlySet<string> = listReached(reach, snapshot)
   return groupAlike(pinged, findNetwork).flatMap(servers => {
@@ -149,11 +154,12 @@ export function isUnanswered(failure: KnownValues['failure']): boolean {
 /** Returns the names of the real servers that respond to the directors, even if only with an error. */
 function listReached({ directors, services, index }: Reachability, { reports }: Snapshot): Set<string> {
   const tables = directors.flatMap(({ isActive, table }) => (isActive ? table.or([]) : []))
-  const used = services.flatMap(({ key, servers, answers }) => {
+  const working = services.flatMap(({ key, servers, answers }) => {
     const rows = tables.flatMap(table => table.get(key)?.servers ?? [])
     const inUse = new Set(rows.flatMap(([address, , , weight]) => (weight > 0 ? address : [])))
     // A server counts if it is in use, and the service works or the server passes a health check.
     // While the service fails, a health check may lag behind, so it only counts with NAT, where unreachable servers are normal.
+    // If no IPVS table is known, each server of a working service counts. `answers.or(X)` gives X without a test result.
     return servers.flatMap(({ address, method, checks = [] }) =>
       (answers.or(false) && (inUse.has(address) || tables.length === 0)) ||
       (inUse.has(address) && checks.length > 0 && (method === 'NAT' || answers.or(true)))
@@ -166,12 +172,12 @@ function listReached({ directors, services, index }: Reachability, { reports }: 
     .flatMap(({ about, values: { failure } = {} }) =>
       failure === undefined || isUnanswered(failure) ? [] : (about?.realServers ?? []),
     )
-  return new Set([...used, ...refusing].map(address => index.nameOf(address)))
+  return new Set([...working, ...refusing].map(address => index.nameOf(address)))
 }
 
 /**
  * True for a VIP without a service that is the gateway of real servers, or that moves together with a VIP which responds on
- * another interface.
+ * another interface. In the second case, no VIP on its own interface may respond: that would prove a path to its network.
  */
 function isInternalVip({ address, holders }: Vip, reach: Reachability): boolean {
   const { services, directors, findVip } = reach
@@ -180,7 +186,7 @@ function isInternalVip({ address, holders }: Vip, reach: Reachability): boolean 
   // judgeGateways() reports a gateway that no director has.
   if ([...listGateways(reach).values()].some(each => each.includes(address))) return true
   if (vipOwner === undefined) return false
-  const all = vipOwner.model.instances.flatMap(instance => {
+  const configuredVips = vipOwner.model.instances.flatMap(instance => {
     const group = vipOwner.model.syncGroups.find(({ members }) =>
       members.some(({ value }) => value === instance.name),
     )
@@ -190,8 +196,8 @@ function isInternalVip({ address, holders }: Vip, reach: Reachability): boolean 
       group: group ?? instance,
     }))
   })
-  const own = all.find(({ vip }) => vip === address)
-  const answering = all.filter(
+  const own = configuredVips.find(({ vip }) => vip === address)
+  const answering = configuredVips.filter(
     ({ vip }) =>
       findVip(vip).answersPing.or(false) ||
       services.some(service => service.vip === vip && service.answers.or(false)),
@@ -206,9 +212,11 @@ function isInternalVip({ address, holders }: Vip, reach: Reachability): boolean 
 function dropDirectRequests(report: Report, isUnreached: (address: string) => boolean): Report {
   const problems = report.problems.flatMap((problem): SentProblem | [] => {
     const { rule, about: { realServers = [], ...about } = {}, values = {} } = problem
+    // Keep each problem that names no real server, or one within reach.
     if (realServers.length === 0 || !realServers.every(isUnreached)) return problem
     // The failure through the VIP remains, but no longer blames these servers.
     if (rule === 'vip-failed') return { ...problem, variant: undefined, about }
+    // `no reply`: nothing has come back, not even a refusal.
     const isUnheard: boolean = values.isConnected !== true && hasTrait(values.reason, 'no reply')
     return problem.state === 'UNKNOWN' || (rule === 'realserver-failed' && isUnheard) ? [] : problem
   })

@@ -29,29 +29,34 @@ interface CurrentRun extends Facts {
 /**
  * Returns the occurrences after this run. Each has the times of the run `before` it, of its `first` and `last` run, and, once it
  * has ended, of the run `after` it. With `hasThisRun`, the snapshot contains the updated list already.
+ * Saved ones that this run has seen continue, the others end, and the rest begins. Alarms and sources have their own rules.
  */
 export function continueOccurrences(snapshot: Snapshot, cluster: CurrentRun): Occurrence[] {
   const { occurrences, began, ended: now } = snapshot
   if (occurrences === undefined || occurrences.hasThisRun) return [...(occurrences?.list ?? [])]
   const { run, list } = occurrences
-  const present = new Map(listSeen(snapshot, cluster).map(data => [identifyOccurrence(data), data]))
+  const unmatched = new Map(listSeen(snapshot, cluster).map(data => [identifyOccurrence(data), data]))
   const isKept = (each: Occurrence): boolean => isCurrent(each, now, gracePeriods * cluster.grace * 1000)
-  const known: Occurrence[] = list
+  const continued: Occurrence[] = list
     .filter(each => each.kind !== 'source' && each.kind !== 'alarm' && isKept(each))
     .map(each => {
       // A run that has not queried the replicas does not end their occurrences.
       const isUnknown: boolean = each.kind === 'replica' && snapshot.replicas === undefined
       if (each.after !== undefined || isUnknown) return each
-      return present.delete(identifyOccurrence(each)) ? { ...each, last: now } : { ...each, after: now }
+      // A match leaves `unmatched`, so only the new occurrences remain there.
+      return unmatched.delete(identifyOccurrence(each)) ? { ...each, last: now } : { ...each, after: now }
     })
   // A fault may show in another way from run to run.
   // So a new problem inherits the start of one that has just ended, if both affect clients or have the same rule (their family).
-  const ended = new Map(
-    known.filter(each => each.kind === 'problem' && each.after === now).map(each => [findFamily(each), each]),
+  // `active` are the directors that had a VIP in the run before the problem.
+  const justEnded = new Map(
+    continued
+      .filter(each => each.kind === 'problem' && each.after === now)
+      .map(each => [findFamily(each), each]),
   )
-  const begun = [...present.values()].map((data): Occurrence => {
+  const begun = [...unmatched.values()].map((data): Occurrence => {
     if (data.kind !== 'problem') return { ...data, before: run?.ended ?? began, first: now, last: now }
-    const { before, active, first } = ended.get(findFamily(data)) ?? {
+    const { before, active, first } = justEnded.get(findFamily(data)) ?? {
       before: run?.ended,
       active: run?.active,
       first: now,
@@ -59,7 +64,7 @@ export function continueOccurrences(snapshot: Snapshot, cluster: CurrentRun): Oc
     return { ...data, before, active, first, last: now }
   })
   const all: Occurrence[] = [
-    ...withoutRepeats([...known.filter(isKept), ...begun, ...continueAlarms(cluster, cluster.evaluated)]),
+    ...withoutRepeats([...continued.filter(isKept), ...begun, ...continueAlarms(cluster, cluster.evaluated)]),
     ...continueSilences(cluster, cluster.faults),
     ...continueSources(cluster, cluster.faults),
   ]
@@ -79,7 +84,10 @@ function withoutRepeats(all: readonly Occurrence[]): Occurrence[] {
   return [...all.filter(each => !isRepair(each)), ...newest]
 }
 
-/** Lists what this run has seen. An `unused page` fails for the test request although real clients are served. */
+/**
+ * Lists what this run has seen. A director in maintenance is a `downtime`, and any other name in maintenance is `planned`.
+ * An `unused page` fails for the test request although real clients are served (`isDoubted`).
+ */
 function listSeen(snapshot: Snapshot, { problems, planned, findDirector }: CurrentRun): OccurrenceData[] {
   const replicas = (snapshot.replicas ?? []).filter(isWaitingReplica)
   return [
@@ -100,6 +108,7 @@ function listSeen(snapshot: Snapshot, { problems, planned, findDirector }: Curre
 /**
  * Returns the open and the ended alarms about real clients after this run.
  * The monitoring host keeps them, because they must outlast a failover and a silent log.
+ * An outage with `isOfPage` is only a failing test request to one page. A finding with an `occurrence` has an open alarm already.
  */
 function continueAlarms(facts: Facts, evaluated: readonly Problem[]): Occurrence[] {
   const { snapshot } = facts
@@ -126,25 +135,30 @@ function continueAlarms(facts: Facts, evaluated: readonly Problem[]): Occurrence
       }),
     )
   const continued = new Set(findings.map(({ occurrence }) => occurrence))
-  const others: Occurrence[] = listEarlierOccurrences(snapshot, 'alarm').filter(
+  const withoutFinding: Occurrence[] = listEarlierOccurrences(snapshot, 'alarm').filter(
     occurrence => !continued.has(occurrence) && occurrence.silence === undefined,
   )
-  const shown = new Set(
+  const activeServices = new Set(
     listActiveTrees(facts).flatMap(({ pools, websites }) =>
       [...pools, ...websites].flatMap(each => each.services),
     ),
   )
-  const hidden = new Set([...down, ...listUnseenServices(facts)])
+  const unjudgeable = new Set([...down, ...listUnseenServices(facts)])
   // An alarm without a finding only ends if this run could judge one of its services.
   const isJudged = ({ alarm }: Occurrence): boolean =>
-    alarm?.services.some(key => shown.has(key) && !hidden.has(key)) === true
+    alarm?.services.some(key => activeServices.has(key) && !unjudgeable.has(key)) === true
   return [
     ...open,
-    ...others.map(other => (other.after === undefined && isJudged(other) ? { ...other, after: now } : other)),
+    ...withoutFinding.map(other =>
+      other.after === undefined && isJudged(other) ? { ...other, after: now } : other,
+    ),
   ]
 }
 
-/** True if the source of a finding can later prove a recovery. Some sources only exist during a fault. */
+/**
+ * True if the source of a finding can later prove a recovery, which needs a history (`hasPast`).
+ * A source without HTTP statuses also needs more failures than the test requests could cause.
+ */
 function canProveRepair(finding: TrafficFinding): boolean {
   return finding.hasPast && (showsStatus(finding) || !mayBeTestRequests(finding.impact))
 }

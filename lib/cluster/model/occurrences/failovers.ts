@@ -40,6 +40,7 @@ export function continueFailovers(snapshot: Snapshot, cluster: Cluster): Failove
   const { last } = saved
   // Two runs may end in the wrong order.
   if (began < last.time) return saved
+  // The saved failovers have happened before this run, so they are settled (`true`).
   const known: Failover[] = saved.list.map(each => updateFailover(correctEvent(each, cluster), cluster, true))
   // While a VIP has no single owner, keep the old record for a while, so that a later run still sees the whole move.
   const isMoving: boolean = last.holders.some(holder => holder.vips.some(vip => !findVipOwner(vip, cluster)))
@@ -59,12 +60,14 @@ function listNew(last: Failovers['last'], present: Failovers['last'], cluster: C
       const vips: string[] = from === to ? [] : [...new Set(before).intersection(new Set(after))]
       if (vips.length === 0) return []
       const { ahead = 0, error = 0 } = cluster.findDirector(to)?.clock ?? {}
+      // When each VIP has come to the new director, on the clock of this host. 0 or less if its log does not show that.
       const logged: number[] = vips.map(vip => {
         const { kind, since = 0 } = cluster.findVip(vip).instances.get(to)?.past?.master ?? {}
         return kind === 'before the log' ? 0 : since - ahead
       })
       const isLogged: boolean = logged.every(each => each > last.time && each <= cluster.ended)
       const time: number = isLogged ? Math.min(...logged) : last.time
+      // Without checksums, the failover is recorded, but proves nothing.
       const hosts: readonly HostSums[] = time - last.time > maxPauseMs ? [] : last.hosts
       const failover: Failover = { from, to, time, vips, served: [], failed: [], hosts, isOpen: true }
       const isSettled: boolean = isLogged && Math.max(...logged) + logPrecisionMs + error < cluster.began
@@ -79,7 +82,8 @@ function findEvent(failover: Failover, cluster: Cluster): Failover['event'] {
   if (director === undefined) return undefined
   const { keepalived, isUp, answersPing, isPlanned, name } = director
   if (!keepalived.or(true) || hasLoggedStop(failover, cluster)) return 'stop'
-  // Its agent and its adverts have ended together. That suffices even if the ping has no result, as on a busy monitoring host.
+  // The host is gone. If `isUp` is unknown, a ping without a result counts as failed: its agent and its adverts have ended
+  // together. In a downtime (`isPlanned`), that was a clean shutdown.
   if (!isUp.or(answersPing.or(false))) return isPlanned ? 'stop' : 'death'
   const [only, other] = cluster.situation.directors.find(director => director.name === name)?.failing ?? []
   return only && !other ? keyOfTracker(only) : undefined
@@ -119,6 +123,7 @@ function updateFailover(failover: Failover, cluster: Cluster, isSettled: boolean
     ...fault.hurting,
     ...fault.impacts.map(({ problem }) => problem),
   ])
+  // A problem that names no service concerns all services of its VIPs, and one without VIPs concerns all.
   const fails = (service: Service): boolean =>
     !service.answers.or(true) ||
     affecting.some(problem =>
@@ -151,6 +156,7 @@ const watched: RegExp = /^\/etc\/(?:keepalived|haproxy|nginx)\/|^\/usr\/share\/n
 function dropUnwatchedSums(sums: HostSums, { settings }: Cluster): HostSums {
   const isUnwatched = ({ file, block = [] }: Setting): boolean =>
     (file !== undefined && !watched.test(file)) || block.some(isUnwatched)
+  // A section of keepalived or a proxy that has changed since before the failover, and has such a file or is unreadable.
   const unwatchedSection = settings
     .of(sums.host)
     .sections.find(
@@ -172,6 +178,7 @@ function dropOutdated(newestFirst: readonly Failover[]): Failover[] {
   const identify = ({ from, event, vips }: Failover): string => `${from} ${event} ${vips}`
   return newestFirst
     .flatMap((failover, at): Failover | [] => {
+      // A later failover of the same kind replaces this one, unless only this one has a result.
       const later: Failover[] = newestFirst.slice(0, at).filter(({ to }) => to === failover.to)
       if (
         later.some(each => identify(each) === identify(failover) && (hasResult(each) || !hasResult(failover)))

@@ -31,6 +31,8 @@ export function isTrace({ rule, values }: Problem): boolean {
 /**
  * Returns the real servers or backends that a problem shows to be out of service.
  * The fault belongs to them, whichever check notices it first.
+ * `member` means that the balancer has removed a server, and `program` that its service does not respond.
+ * The trait `absence` marks what is normal while a host shuts down or starts.
  */
 export function listLostServers({ rule, host, place, shows, servers, values }: Problem): string[] {
   // `weightless` counts the real servers with weight 0.

@@ -35,15 +35,18 @@ export function listFailingSources(facts: Facts): FailingSource[] {
   const { snapshot, evidence, findings, planned } = facts
   const { occurrences, observer, ended } = snapshot
   const reported = new Map(evidence.sources.map(source => [identifySource(source), source]))
+  // The hosts whose agent has reported on its logs and statistics. `hasOwnAlarm` marks the other sources, such as the agent.
   const reporting = new Set(evidence.sources.flatMap(source => (source.hasOwnAlarm ? [] : source.host)))
   // `door-failed` reports the failure of the privileged helper, which explains the lost sources of its host.
   const withoutHelper: string[] = findings.flatMap(({ rule, host }) => (rule === 'door-failed' ? host : []))
+  // The `after` of a source is the first run in which it has failed.
   const isBorrowed = (each: Occurrence): boolean =>
     !isService(observer) && isService(each.observer) && each.after !== undefined
   return (occurrences?.list ?? []).flatMap(earlier => {
     const { kind, host = '', misses = 0, after = ended, alarms } = earlier
     const isOwn: boolean = earlier.observer === observer
     if (kind !== 'source' || !(isOwn || isBorrowed(earlier))) return []
+    // A source that this run does not report is not lost, unless one of these two functions finds a reason.
     const source =
       reported.get(identify(earlier)) ??
       findSuccessor(earlier, facts) ??
@@ -75,6 +78,7 @@ function findSuccessor(
 ): HostSource | undefined {
   const isRecent: boolean = after !== undefined || snapshot.ended - last < maxRunIntervalSeconds * 1000
   if (!isRecent || !name.startsWith('the access log ')) return undefined
+  // `hidesRequests`: the problem of this source may hide failed requests. `isPartial`: it lacks some websites.
   const blind = evidence.sources.find(
     source => source.host === host && source.hidesRequests && (source.isPartial || !source.isReadable),
   )
@@ -92,7 +96,10 @@ function assumeStillLost({
   return { host, name: subject, isReadable: false, needsRequests, reason: 'it still shows no request' }
 }
 
-/** Returns the occurrences of all sources after this run. Those of other observers stay as they are. */
+/**
+ * Returns the occurrences of all sources after this run. Those of other observers stay as they are.
+ * A failing source keeps its record with more `misses`. A readable one gets a fresh record with the alarms that are based on it.
+ */
 export function continueSources(facts: Facts, faults: readonly Fault[]): Occurrence[] {
   const { occurrences, observer, ended: now } = facts.snapshot
   const hosts = new Set(namesOf([...facts.directors, ...facts.realServers]))
@@ -102,11 +109,11 @@ export function continueSources(facts: Facts, faults: readonly Fault[]): Occurre
   )
   // A clock that is set back must not make a source unknown.
   const isKept = (each: Occurrence): boolean => isCurrent(each, Math.max(now, each.last))
-  const own = new Map(
+  const updated = new Map(
     mine.filter(each => hosts.has(each.host ?? '') && isKept(each)).map(each => [identify(each), each]),
   )
   for (const { occurrence } of listFailingSources(facts))
-    if (occurrence.observer === observer) own.set(identify(occurrence), occurrence)
+    if (occurrence.observer === observer) updated.set(identify(occurrence), occurrence)
   const impacts: Problem[] = uniq(
     faults.flatMap(fault => (fault.isPlanned ? [] : fault.impacts.map(({ problem }) => problem))),
   )
@@ -119,11 +126,11 @@ export function continueSources(facts: Facts, faults: readonly Fault[]): Occurre
     )
     const alarms: string[] | undefined =
       services.size === 0 ? undefined : [...services].slice(0, maxAlarms).map(service => service.key)
-    const { first = now } = own.get(key) ?? {}
+    const { first = now } = updated.get(key) ?? {}
     // A rule reports the loss of such a source, such as an agent. It only needs a record while an alarm is based on it.
-    if (source.hasOwnAlarm && alarms === undefined) own.delete(key)
+    if (source.hasOwnAlarm && alarms === undefined) updated.delete(key)
     else
-      own.set(key, {
+      updated.set(key, {
         kind: 'source',
         subject: toSubject(source),
         host: source.host,
@@ -135,7 +142,7 @@ export function continueSources(facts: Facts, faults: readonly Fault[]): Occurre
   }
   // The records of monitoring services come first, because the caller cuts a list that is too long.
   return [
-    ...own.values(),
+    ...updated.values(),
     ...others.filter(other => isKept(other) || (isService(other.observer) && other.after !== undefined)),
   ].toSorted(orderBy(({ observer }) => !isService(observer)))
 }

@@ -13,9 +13,10 @@ export function withoutDerived<Own extends SectionDifference>(
   all: readonly Own[],
   areTwoHosts: boolean,
 ): Own[] {
-  const names = new Set(namesOf(all))
+  const changedNames = new Set(namesOf(all))
   const isOtherMachine: boolean = areTwoHosts || all.some(({ section }) => section === 'kernel')
   const hasProxyEdit: boolean = all.some(({ kind }) => kind === 'proxy')
+  // True if a program has stopped or started, or a proxy has changed its ports. Either explains a changed listener.
   const hasOtherPorts: boolean = all.some(({ kind, name }) =>
     kind === 'program' ? name === 'state' : kind === 'proxy' && /^(?:bind|listen|frontend)$/.test(name),
   )
@@ -23,12 +24,12 @@ export function withoutDerived<Own extends SectionDifference>(
   const toggled = new Set(
     all.flatMap(({ kind, name, within }) => (kind === 'link' && name === 'state' ? within : [])),
   )
-  const addresses = new Set(
+  const changedAddresses = new Set(
     all.flatMap(({ kind, before, after }) =>
       kind === 'address' ? [before, after].flatMap(each => each?.split('/', 1) ?? []) : [],
     ),
   )
-  const vips = new Set(
+  const formerVips = new Set(
     all.flatMap(({ name, before }) => (name === 'virtual_ipaddress' ? before?.split(/[/ ]/)[0] : [])),
   )
   const isDerived = (difference: Own): boolean => {
@@ -37,24 +38,28 @@ export function withoutDerived<Own extends SectionDifference>(
     const readAfter = (word: string): string =>
       ` ${before ?? after}`.split(` ${word} `)[1]?.split(' ')[0] ?? ''
     if (kind === 'listener') return hasOtherPorts
-    if (kind === 'address') return !after && (toggled.has(readAfter('on')) || vips.has(before?.split('/')[0]))
+    // An address has vanished (no `after`) with its interface, or because keepalived.conf no longer has this VIP.
+    if (kind === 'address')
+      return !after && (toggled.has(readAfter('on')) || formerVips.has(before?.split('/')[0]))
     // A link takes its routes with it, and each address has a route to its network.
-    if (kind === 'route') return (!after && toggled.has(readAfter('dev'))) || addresses.has(readAfter('src'))
+    if (kind === 'route')
+      return (!after && toggled.has(readAfter('dev'))) || changedAddresses.has(readAfter('src'))
     // HAProxy computes its limit from maxconn, its ports, its threads and its health checks, so it varies by a few percent.
+    // Any rise after an edit of a proxy counts as derived too. `within` has the enclosing blocks, here the name of the program.
     if (name === 'max open files' && within[0]?.startsWith('HAProxy')) {
       const ratio: number = Number(after) / Number(before)
       return (
         Math.abs(ratio - 1) < 0.1 ||
         (hasProxyEdit && ratio > 1) ||
-        names.has('maxconn') ||
-        names.has('ulimit-n')
+        changedNames.has('maxconn') ||
+        changedNames.has('ulimit-n')
       )
     }
     if (name === 'max open files')
-      return within[0]?.startsWith('nginx') === true && names.has('worker_rlimit_nofile')
+      return within[0]?.startsWith('nginx') === true && changedNames.has('worker_rlimit_nofile')
     // In their automatic mode, the defences of IPVS switch between 1 and 2.
     if (/\.vs\.(?:drop_entry|drop_packet|secure_tcp)$/.test(name)) return Number(before) * Number(after) === 2
-    return isOtherMachine && followsHardware(difference, names)
+    return isOtherMachine && followsHardware(difference, changedNames)
   }
   return all.filter(own => !isDerived(own) && !(areTwoHosts && isBridgeOfDocker(own)))
 }
@@ -76,8 +81,10 @@ function followsHardware(
 ): boolean {
   if (ofHardware.test(name)) return true
   const limits: number[] = [before, after].map(each => Number(each.split(' ').at(-1)))
+  // The default follows the size of the hash table, so both differ together.
   if (name.endsWith('.nf_conntrack_max'))
     return names.has('net.netfilter.nf_conntrack_buckets') && Math.max(...limits) <= maxDefaultConntrack
+  // Of the three numbers of tcp_rmem and tcp_wmem, only the last one follows the memory.
   const isRound: boolean = [1_000, 65_536].some(unit => Math.min(...limits) % unit === 0)
   return /\.tcp_[rw]mem$/.test(name) && `${before.split(' ', 2)}` === `${after.split(' ', 2)}` && !isRound
 }

@@ -10,7 +10,10 @@ import type { OnHosts } from './changes.ts'
 /** If two snapshots are at most this far apart, the time of the second one is exact enough for a change. */
 const maxBlurMs: number = 150_000
 
-/** Describes a change: `changed at 03:12, on lvs1: MTU of eth0 from 1500 to 1400`. */
+/**
+ * Describes a change: `changed at 03:12, on lvs1: MTU of eth0 from 1500 to 1400`. It has happened between the snapshots `from`
+ * and `until`, and `loaded` is the time of its reload, if that is known. slice(0, -3) cuts the seconds off a time.
+ */
 export function describeChange({ loaded, ...change }: OnHosts<SettingChange>, now: number): string {
   const { from, until, hosts } = change
   const isExact: boolean = loaded !== undefined || until - from <= maxBlurMs
@@ -43,6 +46,7 @@ export function describeEdit(change: SectionDifference & Pick<SettingChange, 'lo
   )
   if (before === undefined) return `${nameSetting(change, after)} was added${source}`
   if (after === undefined) return `${nameSetting(change, before)} was removed${source}`
+  // `start` and `state` are settings of a program, whose name is in `within`.
   if (name === 'start') return `${within.join()} was started again at ${after}`
   if (change.kind === 'program' && name === 'state')
     return `${within.join()} ${after === 'stopped' ? 'has stopped' : 'runs again'}`
@@ -80,6 +84,7 @@ export function publishDifference(difference: SectionDifference & Partial<Settin
   }
 }
 
+/** Formats a value for people: a value that is marked as a time becomes a time, and any other loses its checksum. */
 function formatValue(value: string | undefined, now?: number): string | undefined {
   if (value === undefined) return undefined
   const time: number | undefined = readMarkedTime(value)
@@ -96,6 +101,7 @@ function nameSetting(difference: SectionDifference, value: string = ''): string 
   // iptables appends this default to each REJECT rule, so it is omitted.
   if (findChain(difference))
     return `the rule "${value.replace(/ --reject-with icmp6?-port-unreachable/, '')}"`
+  // `omission` stands for a value that is completely hidden.
   const own: string = value === '' || value === omission ? name : `${name} ${value}`
   // The outermost blocks say most: a virtual server and its real server, or a website and its location.
   const blocks: string[] = within.slice(0, 2).toReversed()
@@ -104,6 +110,7 @@ function nameSetting(difference: SectionDifference, value: string = ''): string 
 
 const sources: Partial<Record<SettingKind, string>> = { ipvs: 'IPVS table', name: 'DNS' }
 
+/** Returns where a setting is, in brackets: its file and line (`place`), or else its source, or else its firewall chain. */
 function describeSource(difference: SectionDifference, more: readonly string[] = []): string {
   const { kind, place } = difference
   const parts: string[] = [

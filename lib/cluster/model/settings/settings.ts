@@ -56,6 +56,7 @@ export interface SettingsJournal {
 /** The kinds of sections that contain interface names. These are mapped before two hosts are compared. */
 const withInterfaces: readonly SettingKind[] = ['keepalived', 'filter', 'link', 'address', 'route', 'sysctl']
 
+/** The maximum number of addresses of one host that are searched for a subnet. */
 const maxSubnets: number = 50
 
 /** The last snapshot in which a problem was absent. */
@@ -65,6 +66,10 @@ export interface GoodSnapshot {
   readonly active: readonly string[]
 }
 
+/**
+ * The settings and journals of all hosts in one snapshot. It unpacks them on demand, and caches the results.
+ * `certificates` and `occurrences` may be empty if the caller needs neither the section of certificates nor findGoodSnapshot().
+ */
 export class ClusterSettings {
   readonly #sent: ReadonlyMap<string, readonly SettingsSection[]>
   readonly #pasts: ReadonlyMap<string, HostSettingsHistory>
@@ -85,6 +90,7 @@ export class ClusterSettings {
   ) {
     this.#sent = new Map(views.flatMap(({ host, settings }) => (settings?.length ? [[host, settings]] : [])))
     this.#pasts = new Map(past?.hosts.map(host => [host.host, host]))
+    // By the key of each problem. `before` is the run before it began; undefined if the first saved run already had it.
     this.#goodSnapshots = new Map(
       occurrences
         .filter(({ kind }) => kind === 'problem')
@@ -160,18 +166,22 @@ export class ClusterSettings {
     return { ...found, differences: this.#withoutEffects(found.differences, after.host) }
   }
 
-  /** Compares all sections. With `hosts`, omits what must differ between them; without, omits nothing. */
+  /**
+   * Compares all sections. With `hosts` (their names and addresses), omits what must differ between them; without, omits nothing.
+   * Two hosts first get the same interface names. A section that one side lacks, or that exceeds the budget, becomes a gap.
+   */
   compareAll(before: HostSections, after: HostSections, hosts?: Identities): SettingsComparison {
-    const names =
+    const interfaceNames =
       hosts && this.#workLeft > 0
         ? pairInterfaces(this.#readInterfaces(before), this.#readInterfaces(after))
         : new Map<string, string>()
     // Renaming the second host to its own names removes the same checksums as on the first.
-    const keptNames = new Map(names.values().map(name => [name, name]))
+    const keptNames = new Map(interfaceNames.values().map(name => [name, name]))
     const kinds = new Map([...before.sections, ...after.sections].map(({ name, kind }) => [name, kind]))
     const all = [...kinds].map(([section, kind]): SettingsComparison => {
       const [one, other] = [before, after].map(({ sections }) => findNamed(sections, section))
-      const renames: boolean = names.size > 0 && withInterfaces.includes(kind)
+      const renames: boolean = interfaceNames.size > 0 && withInterfaces.includes(kind)
+      // Equal packed texts need no unpacking.
       if (!renames && one?.used !== undefined && one.used === other?.used)
         return { differences: [], compared: [section], gaps: [] }
       // A snapshot does not probe the certificates of every host, and a standby may have no IPv6 address.
@@ -187,7 +197,7 @@ export class ClusterSettings {
       }
       this.#workLeft -= measureWork(old) + measureWork(present)
       const found = renames
-        ? compareSettings(renameInterfaces(old, names), renameInterfaces(present, keptNames), hosts)
+        ? compareSettings(renameInterfaces(old, interfaceNames), renameInterfaces(present, keptNames), hosts)
         : compareSettings(old, present, hosts)
       const differences = found.map(each => ({ ...each, section, kind }))
       return { differences, compared: [section], gaps: [] }
@@ -214,6 +224,7 @@ export class ClusterSettings {
       const past = this.#pasts.get(host)
       const all = past?.journal === undefined ? [] : this.#unpacker.readChanges(past.journal)
       if (past === undefined || all === undefined) return undefined
+      // Derived values are recognized among the changes of one snapshot (the same `until`). `false`: these are not two hosts.
       const changes = groupAlike(all, ({ until }) => until).flatMap(own => withoutDerived(own, false))
       return { since: past.since, changes, all }
     })
@@ -235,6 +246,7 @@ export class ClusterSettings {
   /** Returns the last snapshot without any of these problems, or undefined if none is known. */
   findGoodSnapshot(problems: readonly Problem[]): GoodSnapshot | undefined {
     const known = this.#goodSnapshots
+    // A problem without an occurrence is ignored. One whose beginning is unknown makes the result unknown.
     const snapshots = problems
       .map(identifyProblem)
       .flatMap(each => (known.has(each) ? [known.get(each)] : []))
@@ -251,6 +263,7 @@ export class ClusterSettings {
     const { index } = this.#parts
     const addresses = this.read(sections.find(({ kind }) => kind === 'address')) ?? []
     const own: string[] = [
+      // The `label` of an address setting is the bare address.
       ...addresses.flatMap(({ label }) => label ?? []),
       ...(findNamed(listAllHosts(this.#parts), host)?.addresses ?? []),
     ]
@@ -284,6 +297,7 @@ export class ClusterSettings {
   /** Returns a section with the certificates of a host that the test requests of the monitoring host have seen. */
   #describeCertificates(host: string): SettingsSection[] {
     const { index, findVip } = this.#parts
+    // A certificate at the VIP (without a `host`) belongs to the VIP owner, unless IPVS (a `scheduler`) forwards the connections.
     const findVipOwner = (key: string): string | undefined => {
       const [service] = index.findServices(key)
       return service?.scheduler === undefined ? findVip(service?.vip).holders[0] : undefined
@@ -308,6 +322,7 @@ export class ClusterSettings {
 /** Returns the addresses of the host without which a setting would not exist. */
 function listRequiredAddresses({ kind, name, before = '', after = '' }: SectionDifference): string[] {
   const both: string = `${before} ${after}`
+  // An address on lo is not moved by a failover: a director that is also a real server keeps the VIP there.
   if (kind === 'listener' || (kind === 'address' && !/ on lo\b/.test(both)))
     return both.match(wordOfSetting) ?? []
   if (!name.startsWith('route ')) return []

@@ -28,7 +28,10 @@ export interface HealthClaim {
 /** How long a change of a setting limits the claim. */
 const recentChangeMs: number = 300_000
 
-/** Returns the strongest claim that the evidence supports. `untested` are the services and VIPs with a hop that lacks evidence. */
+/**
+ * Returns the strongest claim that the evidence supports. `untested` are the services and VIPs with a hop that lacks evidence.
+ * A service that isLeftOver() is a failing entry of the IPVS table that nobody needs.
+ */
 export function findClaim(cluster: Cluster, untested: readonly ClientTarget[] = []): HealthClaim {
   const { evidence, brief } = cluster
   const services: Service[] = cluster.services.filter(service => !isLeftOver(service))
@@ -38,7 +41,7 @@ export function findClaim(cluster: Cluster, untested: readonly ClientTarget[] = 
   const uncheckedWebsites: string[] = [...evidence.websites].flatMap(([name, entries]) =>
     isUnchecked(entries) && !inDowntime.includes(name) ? name : [],
   )
-  // `brief` has the failures of clients that are too new for a notification.
+  // `brief` has the failures of clients that are too new for a notification. isSuspicious() finds errors that no alarm shows.
   const hasDoubt: boolean = brief !== undefined || ofServices.some(isSuspicious)
   const findStrength = (): HealthClaim['strength'] => {
     if (listTestedServices(cluster).length === 0) return 'not tested'
@@ -58,6 +61,7 @@ export function findClaim(cluster: Cluster, untested: readonly ClientTarget[] = 
 
 /** True if a problem or a recent change may turn clients away without an error in the logs, as a wrong port does. */
 function mayHideClients({ problems, directors, settings, ended }: Cluster): boolean {
+  // A change of the routes of a proxy, or of the network, except a firewall change that cannot block anything.
   const isRisky = (change: SettingChange): boolean =>
     ended - change.until < recentChangeMs &&
     (isOfRouting(change) || (isOfNetwork(change) && !allowsMore(change)))
@@ -82,6 +86,7 @@ function shows(
   )
 }
 
+/** True if real clients of a service get responses, and no part of it lacks a source (`no result`). */
 function showsAllClients(entries: readonly EvidenceEntry[]): boolean {
   return (
     shows(entries, 'real clients', 'answer') &&

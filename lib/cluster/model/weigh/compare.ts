@@ -33,8 +33,9 @@ export interface EvidenceComparison {
 }
 
 /**
+ * Returns how the evidence relates to a problem, and for which services and VIPs (targets) its claim may hold.
  * `basis` is how the problem knows about its impact: `observed`, `inferred` from a setting, a `risk` for later, or `lint`.
- * A problem at the place `service` is a failed request itself, so only served clients can contradict it.
+ * A problem at the place `service` is a failed request itself, so only served clients (a witness) can contradict it.
  */
 export function compareWithEvidence(
   problem: Problem,
@@ -62,6 +63,7 @@ export function compareWithEvidence(
 /**
  * True if a problem claims something about the present.
  * Most risks and configuration mistakes do not, and a large cluster could not compare each with all its services.
+ * The exceptions are the problems of a standby, which requests can disprove, and those of a file that keepalived has not loaded.
  */
 function hasClaim(
   { host, place, values }: Problem,
@@ -72,35 +74,42 @@ function hasClaim(
   return values.role === 'standby' || !hasLoadedFile(findDirector(host))
 }
 
-/** Compares a problem of a host or a VIP with the best evidence for each service or VIP that it concerns. */
+/**
+ * Compares a problem of a host or a VIP with the best evidence for each service or VIP that it concerns.
+ * One failing target is enough to agree. Otherwise, rateAnswers() decides what the working ones mean.
+ * The last part narrows the targets. A contradiction only stands if each target that the problem names is known to work.
+ */
 function compareClaim(problem: Problem, basis: EvidenceBasis, facts: Facts): EvidenceComparison {
-  const all: readonly ClientTarget[] = listClaimed(problem, facts)
-  const entries = new Map(all.map(target => [target, findDecisive(target, problem, facts)]))
-  const { works = [], fails = [] } = Object.groupBy(all, each => entries.get(each)?.result ?? 'unknown')
+  const claimed: readonly ClientTarget[] = listClaimed(problem, facts)
+  const entries = new Map(claimed.map(target => [target, findDecisive(target, problem, facts)]))
+  const { works = [], fails = [] } = Object.groupBy(claimed, each => entries.get(each)?.result ?? 'unknown')
   const against: EvidenceEntry | undefined = entries.get(works[0] ?? '')
-  if (isDisprovedOnStandby(problem, facts)) return { support: 'disproves', targets: all, against }
-  if (isBypassed(problem, all, facts)) return { support: 'bypassed', targets: all }
+  if (isDisprovedOnStandby(problem, facts)) return { support: 'disproves', targets: claimed, against }
+  if (isBypassed(problem, claimed, facts)) return { support: 'bypassed', targets: claimed }
   // A problem that rests on an assumption needs a failure to confirm it. Without any test request, it cannot get one.
   if (
     problem.isAssumed &&
     fails.length === 0 &&
-    all.every(target => typeof target === 'string' || target.test === 'none')
+    claimed.every(target => typeof target === 'string' || target.test === 'none')
   )
-    return { support: 'contradicts', targets: all, against }
+    return { support: 'contradicts', targets: claimed, against }
   const support: EvidenceSupport =
     fails.length > 0 ? 'agrees' : against ? rateAnswers(problem, basis, facts) : 'none'
   if (problem.services === undefined && !problem.vips?.size) {
     // The evidence shows which services a problem of a whole host reaches.
-    const failing: ClientTarget[] = all.filter(target => hasFailure(target, facts))
-    return { support, against, targets: failing.length > 0 ? failing : all }
+    const failing: ClientTarget[] = claimed.filter(target => hasFailure(target, facts))
+    return { support, against, targets: failing.length > 0 ? failing : claimed }
   }
-  if (support === 'none') return { support, targets: all }
-  const others: ClientTarget[] = all.filter(target => entries.get(target)?.result !== 'works')
-  if (support === 'agrees') return { support, targets: problem.clients === 'all fail' ? others : all }
+  if (support === 'none') return { support, targets: claimed }
+  const notWorking: ClientTarget[] = claimed.filter(target => entries.get(target)?.result !== 'works')
+  // A working target disproves `all fail` for itself, but not `some fail`.
+  if (support === 'agrees') return { support, targets: problem.clients === 'all fail' ? notWorking : claimed }
   // One response covers a claim about its whole VIP, but not one about another service.
-  const answered = new Set(problem.services?.size ? [] : works.map(vipOf))
-  const open: ClientTarget[] = others.filter(other => !answered.has(vipOf(other)))
-  return open.length > 0 ? { support: 'none', targets: open } : { support, against, targets: all }
+  const workingVips = new Set(problem.services?.size ? [] : works.map(vipOf))
+  const uncovered: ClientTarget[] = notWorking.filter(other => !workingVips.has(vipOf(other)))
+  return uncovered.length > 0
+    ? { support: 'none', targets: uncovered }
+    : { support, against, targets: claimed }
 }
 
 function vipOf(target: ClientTarget): string | undefined {
@@ -116,6 +125,7 @@ function hasFailure(target: ClientTarget, { evidence }: Facts): boolean {
 /** Decides what working services mean for a problem of a host or a VIP. */
 function rateAnswers(problem: Problem, basis: EvidenceBasis, facts: Facts): EvidenceSupport {
   const { rule, check, state, clients, values, isAssumed } = problem
+  // An UNKNOWN claims nothing, and one response cannot contradict what a log or the balancer itself has shown.
   if (state === 'UNKNOWN' || basis === 'observed') return 'none'
   if (check === 'check_keepalived_config') return rateMistake(problem, basis, facts)
   // The VIP owner has found no socket, but the service responds.
@@ -123,6 +133,7 @@ function rateAnswers(problem: Problem, basis: EvidenceBasis, facts: Facts): Evid
   if (isAssumed) return 'contradicts'
   // A working test request says nothing about a broken return path: the monitoring host often needs no router, but clients do.
   if (hasTrait(rule, 'way back')) return 'none'
+  // One response only contradicts "all clients fail", and only if it has certainly passed the place of the problem.
   return clients === 'all fail' && isOnPath(problem, facts) ? 'contradicts' : 'none'
 }
 
@@ -134,10 +145,13 @@ function rateMistake(problem: Problem, basis: EvidenceBasis, facts: Facts): Evid
   const { host, check, rule, state, variant, peer } = problem
   if (variant === nextStart || peer !== undefined) return 'none'
   const isLoaded: boolean = hasLoadedFile(facts.findDirector(host))
+  // The mistake claims an impact, but the services work. Either that is wrong, or the clients do not depend on this file yet.
   if (basis === 'inferred') return isLoaded && isOnPath(problem, facts) ? 'contradicts' : 'notLoaded'
+  // isMisreading(): keepalived would parse the file differently from what its text seems to say.
   return !isLoaded && state === 'CRITICAL' && isMisreading(check, rule) ? 'notLoaded' : 'none'
 }
 
+/** False only if keepalived is known to run with another configuration than its files contain. */
 export function hasLoadedFile(director: Director | undefined): boolean {
   return (director?.origin?.loaded ?? director?.description?.loaded) !== 'no'
 }
@@ -167,24 +181,26 @@ function listClaimed({ services, vips }: Problem, parts: ClusterParts): readonly
   ]
 }
 
-/** Returns the entry that shows best whether clients reach this target. */
+/** Returns the entry that shows best whether clients reach this target. The first one in the list at the end wins. */
 function findDecisive(target: ClientTarget, problem: Problem, facts: Facts): EvidenceEntry | undefined {
   if (typeof target === 'string') return findForVip(target, problem, facts)
   const { evidence } = facts
-  const known: EvidenceEntry[] = evidence.ofService(target.key).filter(({ result }) => result !== 'unknown')
+  const conclusive: EvidenceEntry[] = evidence
+    .ofService(target.key)
+    .filter(({ result }) => result !== 'unknown')
   // A connection that works does not contradict a failing tracked script, which may test the response.
   const isDeepEnough = ({ result, covers }: EvidenceEntry): boolean =>
     result === 'fails' || covers.layer === 'answer' || problem.shows !== 'tracker'
-  const entries: EvidenceEntry[] = known.filter(
+  const testRequests: EvidenceEntry[] = conclusive.filter(
     entry => entry.source === 'our request' && entry.covers.path === 'VIP' && isDeepEnough(entry),
   )
   return (
-    // If IPVS does not forward, a response comes from another program.
-    known.find(({ source, result }) => source === 'kernel' && result === 'fails') ??
-    known.find(losesMostClients) ??
-    entries.find(({ result }) => result === 'works') ??
-    entries[0] ??
-    known.find(({ source, covers }) => source === 'real clients' && covers.layer === 'answer') ??
+    // A failure in the IPVS table comes first: if IPVS does not forward, a response comes from another program.
+    conclusive.find(({ source, result }) => source === 'kernel' && result === 'fails') ??
+    conclusive.find(losesMostClients) ??
+    testRequests.find(({ result }) => result === 'works') ??
+    testRequests[0] ??
+    conclusive.find(({ source, covers }) => source === 'real clients' && covers.layer === 'answer') ??
     evidence.ofVip(target.vip ?? '').find(({ result }) => result === 'fails')
   )
 }
@@ -216,6 +232,8 @@ function findForVip(vip: string, problem: Problem, facts: Facts): EvidenceEntry 
 /**
  * True if the evidence disproves a problem of a standby, for each of its services: the VIP owner has the same problem and works,
  * or the standby lacks a socket but the port responds without one (`hidden`), as when the firewall forwards it.
+ * If it has found no program at all (`absence`), a response at its own address disproves that too.
+ * `values.reason` is the rule that the finding would have on the VIP owner, and `filterRule` the firewall rule that it blames.
  */
 function isDisprovedOnStandby({ host, services, values }: Problem, facts: Facts): boolean {
   const { role, reason, filterRule } = values
@@ -261,6 +279,7 @@ function listAffected({ services, servers, vips, place, breaks }: Problem, parts
       : parts.services.filter(service =>
           service.servers.some(({ address }) => servers.has(index.nameOf(address))),
         )
+  // `ofServers` are the services of the real servers that the problem names. A server that is a director too gives none.
   if (!vips?.size) return ofServers
   const isOnVip = ({ vip }: Service): boolean => vip === undefined || vips.has(vip)
   if (ofServers.length > 0) return ofServers.filter(isOnVip)

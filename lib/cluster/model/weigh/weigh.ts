@@ -23,7 +23,13 @@ import {
 import type { Witness } from './witnesses.ts'
 
 // biome-ignore format: it is a table
-/** What to do with a problem, by its basis (row) and by what the evidence says (column). */
+/**
+ * What to do with a problem, by its basis (row) and by what the evidence says (column).
+ * Rows: a request or log has `observed` the impact, it is `inferred` from a setting, it rests on an assumption, it is a `risk`
+ * for later, or a file has a flaw (`lint`). Columns: a service of the problem fails (`agrees`); no evidence covers its claim; its
+ * services work, but other clients may take another path (`contradicts`); they work, whatever the path (`disproves`); they work
+ * because keepalived has not loaded the file; nobody uses them; two directors have the VIP, and the clients use the other one.
+ */
 const table: Readonly<Record<EvidenceBasis | 'assumed', Readonly<Record<EvidenceSupport, Treatment>>>> = {
   observed: { agrees: 'keep', none: 'keep',    contradicts: 'doubt',   disproves: 'doubt',   notLoaded: 'keep',     noClients: 'retire', bypassed: 'isolate' },
   inferred: { agrees: 'keep', none: 'keep',    contradicts: 'doubt',   disproves: 'dismiss', notLoaded: 'postpone', noClients: 'retire', bypassed: 'isolate' },
@@ -60,6 +66,7 @@ function rateImpact(
   basis: EvidenceBasis,
   chosen: State | undefined,
 ): ClientImpact['state'] {
+  // A state that the user has lowered also limits the impact.
   if (chosen === 'WARNING') return chosen
   // `some fail` is only CRITICAL if requests or a pool show how many clients fail. A setting or a ping does not.
   const isCounted: boolean = basis === 'observed' && (place === 'service' || hasTrait(rule, 'of backend'))
@@ -118,7 +125,10 @@ function doubt(problem: Problem, { against, witness }: EvidenceComparison): Prob
   return { ...doubted, text: showBoth(text, against), actions: [elsewhere(next), ...inspections] }
 }
 
-/** Says how a failed test request differs from the requests that work, and what to do about that. */
+/**
+ * Says how a failed test request differs from the requests that work, and what to do about that.
+ * For `network`, `entry.detail` is the network of the monitoring host. `isNeighbour`: the real servers behind NAT are in it too.
+ */
 function describeDifference(
   { text, values: { symptom = 'no answer to ping' }, actions }: Problem,
   { entry, difference, website, isNeighbour }: Witness,
@@ -131,6 +141,7 @@ function describeDifference(
       return {
         text: showBoth(text, entry),
         actions: [
+          // Keep the text of a fix that has no command, or else advise another URL. `elsewhere`: not on the host of the problem.
           elsewhere(fix((actions.find(({ kind, command }) => kind === 'fix' && !command) ?? giveUrl).text)),
           ...actions.filter(each => !isFix(each)),
         ],
@@ -192,6 +203,7 @@ function describeEntry(entry: EvidenceEntry | undefined): string {
 /** Marks a mistake as affecting no client until keepalived loads the file. The problem keeps its state. */
 function postpone(problem: Problem, _: EvidenceComparison, { findDirector }: ClusterParts): Problem {
   const { host, text } = problem
+  // If this keepalived has loaded the file, the clients use another director, so the mistake strikes at a failover.
   return hasLoadedFile(findDirector(host))
     ? { ...problem, clients: 'nothing yet', text: describeRisk(text, 'failover') }
     : { ...problem, clients: 'nothing yet', text: describeRisk(text), variant: nextStart }

@@ -37,13 +37,17 @@ export function findWitness(
   services: readonly Service[],
   facts: Facts,
 ): Witness | undefined {
+  // A summarizing finding has the rule of the failure in `reason`. If a connection has opened, or the problem names failing real
+  // servers, the network of the monitoring host is not the explanation.
   const { reason = problem.rule, isConnected } = problem.values
   if (hasTrait(reason, 'no connection'))
     return isConnected || problem.servers ? undefined : findServedNetworks(problem, services, facts)
   const [service] = services
   // True if the missing Host name may be the reason. It is not if a director answers the same request at its own address.
+  // A problem of a website comes from a request that had a name.
   const lacksName: boolean =
     service?.lacksHostName === true && !isOfWebsite(problem) && service.direct.every(each => each.problem)
+  // A program has got the request, and has returned an error or no usable response.
   const isRejected: boolean = hasTrait(reason, 'error answer') || hasTrait(reason, 'no answer')
   return (
     (service && lacksName && isRejected ? findServedWebsite(problem, service, facts) : undefined) ??
@@ -58,18 +62,18 @@ function findServedWebsite(problem: Problem, service: Service, facts: Facts): Wi
   const hasServer: boolean = service.pools.some(
     ({ name, servers }) => reached.includes(name) && servers.length > 0,
   )
-  // A proxy rejects an unknown name with 4xx or 503. Another 5xx is a failure of what it serves itself.
+  // A proxy rejects an unknown name with 4xx, 503 or no status at all. Another 5xx is a failure of what it serves itself.
   const { status = 503 } = problem.values
   if (status >= 500 && status !== 503) return undefined
   if (hasServer || evidence.ofService(service.key).filter(isOfClients).some(showsFailures)) return undefined
   // A saved response from before the failure proves nothing.
   const lastSuccess: number = findLastSuccess(problem, facts) ?? 0
-  const asked =
+  const visitsAtVip =
     facts.snapshot.websites?.visits.filter(({ service: key, standby }) => key === service.key && !standby) ??
     []
   const fails = ({ answer }: WebsiteRequest): boolean =>
     Boolean(answer?.failure) || Number(answer?.status) >= 500
-  const served = asked.find(
+  const served = visitsAtVip.find(
     ({ answer }) => Number(answer?.status) < 400 && Number(answer?.time) > lastSuccess,
   )
   const entry: EvidenceEntry | undefined =
@@ -77,7 +81,9 @@ function findServedWebsite(problem: Problem, service: Service, facts: Facts): Wi
     evidence
       .ofWebsite(served.name)
       .find(({ source, result }) => source === 'our request' && result === 'works')
-  return entry && !asked.some(fails) ? { entry, difference: 'host name', website: served?.name } : undefined
+  return entry && !visitsAtVip.some(fails)
+    ? { entry, difference: 'host name', website: served?.name }
+    : undefined
 }
 
 /**
@@ -95,27 +101,28 @@ function findServedClients(
   // With 502 to 504, the application may not have answered. But 503 is also the usual response to an unknown name.
   const isOfApplication: boolean =
     hasTrait(reason, 'error answer') && status >= 400 && (status < 502 || (status === 503 && lacksName))
+  // A problem that names real servers is a real failure, unless all requests fail and the missing name may be why.
   if (!isOfApplication || (servers !== undefined && !(lacksName && clients === 'all fail'))) return undefined
   // One list of evidence for each service or website.
-  const all: (readonly EvidenceEntry[])[] = listEvidenceOfPage(problem, services, facts)
-  const records: EvidenceEntry[][] = all.map(record =>
+  const evidenceLists: (readonly EvidenceEntry[])[] = listEvidenceOfPage(problem, services, facts)
+  const clientEntries: EvidenceEntry[][] = evidenceLists.map(record =>
     record.filter(entry => isOfClients(entry) && entry.covers.layer === 'answer'),
   )
   // Served clients prove nothing if a pool is empty, because a cache may serve them.
-  const isEmpty: boolean = all
+  const hasEmptyPool: boolean = evidenceLists
     .flat()
     .some(({ source, result }) => source === 'health check' && result === 'fails')
-  if (records.length === 0 || isEmpty || records.flat().some(showsFailures)) return undefined
+  if (clientEntries.length === 0 || hasEmptyPool || clientEntries.flat().some(showsFailures)) return undefined
   // An earlier run may have found that clients do not use this page. Otherwise a request that has once worked is a real failure.
-  const earlier: Occurrence | undefined = findOccurrence('unused page', identifyPage(problem), facts)
-  if (earlier === undefined && findLastSuccess(problem, facts) !== undefined) return undefined
-  const served = records.map(findServed)
+  const knownUnused: Occurrence | undefined = findOccurrence('unused page', identifyPage(problem), facts)
+  if (knownUnused === undefined && findLastSuccess(problem, facts) !== undefined) return undefined
+  const served = clientEntries.map(findServed)
   // Without visitors, the earlier result stays, or the same failure would become an outage each night.
   const entry: EvidenceEntry | undefined = served.includes(undefined)
-    ? earlier && {
+    ? knownUnused && {
         source: 'real clients',
         result: 'works',
-        time: earlier.first,
+        time: knownUnused.first,
         covers: { path: 'VIP', layer: 'answer' },
       }
     : served[0]
@@ -136,14 +143,14 @@ export function findServedNetworks(
   facts: Facts,
 ): Witness | undefined {
   const { evidence, snapshot } = facts
-  // A failed ping that an earlier run has lowered to `some fail` was saved under another key.
+  // The key of a problem depends on whether it affects clients. An earlier run may have lowered a failed ping to `some fail`.
   const keys: string[] = [problem, { ...problem, clients: 'some fail' } as const].map(identifyProblem)
-  const first: number = Math.min(
+  const failingSince: number = Math.min(
     ...keys.map(key => findOccurrence('problem', key, facts)?.first ?? snapshot.ended),
   )
   for (const { key, servers } of services) {
-    const own: readonly EvidenceEntry[] = evidence.ofOtherNetworks(key)
-    const entry: EvidenceEntry | undefined = findServed(own)
+    const ofOtherNetworks: readonly EvidenceEntry[] = evidence.ofOtherNetworks(key)
+    const entry: EvidenceEntry | undefined = findServed(ofOtherNetworks)
     if (!entry || !evidence.ofService(key).filter(isOfClients).every(isCalm)) continue
     const { time, counts, covers, detail: network = '' } = entry
     // IPVS counts a connection that a real server has refused, and a datagram without a response.
@@ -156,7 +163,8 @@ export function findServedNetworks(
     )
     // True if an earlier run has seen the failure, and the traffic has begun after that, or at most `freshSeconds` before.
     const isLater: boolean =
-      time - 1000 * (Number(counts?.seconds) - freshSeconds) > first && first < snapshot.began
+      time - 1000 * (Number(counts?.seconds) - freshSeconds) > failingSince && failingSince < snapshot.began
+    // `counts` has the requests of the last `seconds`, about a minute.
     const isBusy: boolean = Number(counts?.requests) >= minRate * Number(counts?.seconds)
     if ((isLater && isBusy) || (isNeighbour && findLastSuccess(problem, facts) === undefined))
       return { entry, difference: 'network', isNeighbour }
@@ -177,6 +185,7 @@ export function isBypassed(
   const held: Service[] = targets.flatMap(target =>
     typeof target !== 'string' && findVip(target.vip).holders.includes(host) ? target : [],
   )
+  // True if this director sees no more than test requests, the other one sees no failures, and clients or the test request work.
   const usesOther = ({ key, vip, answers }: Service): boolean => {
     const { here = [], other = [] } = Object.groupBy(
       evidence.ofService(key).filter(isOfClients),
@@ -227,6 +236,7 @@ function findOccurrence(
 /**
  * Returns when the test request of a service has last worked, or undefined if no run has seen that.
  * Its responses are not saved, but an earlier run without this problem shows it.
+ * That is the run `before` the problem began, or the last run if the problem is new.
  */
 function findLastSuccess(problem: Problem, facts: Facts): number | undefined {
   if (isOfWebsite(problem)) return undefined
@@ -245,6 +255,7 @@ function listEvidenceOfPage(
   { evidence, snapshot }: Facts,
 ): (readonly EvidenceEntry[])[] {
   if (about.websites === undefined) {
+    // With several pools, the served clients may use another one than the failing request.
     const isStartPage = ({ request, lacksHostName, pools }: Service): boolean =>
       (lacksHostName ?? request?.path === '/') && pools.length <= 1
     return services.every(isStartPage) ? services.map(({ key }) => evidence.ofService(key)) : []

@@ -21,6 +21,8 @@ const maxLoad: number = 2.5
 /**
  * Returns the actions for one finding. It needs `all` findings, because a server may fail in several pools.
  * Outliers are the servers that do worse than the others of their pool (their siblings). `balancer.proxy` is absent for IPVS.
+ * The first case that applies decides: faults of the proxy or the network, failures without an outlier, outliers that are not
+ * proven, and last the drain of a proven outlier. Culprits are the outliers, or else the servers whose traffic shows the impact.
  */
 export function adviseOnTraffic(
   finding: TrafficFinding,
@@ -36,7 +38,8 @@ export function adviseOnTraffic(
     `the servers behind ${balancer.name}`
   const program = findProgramOfTree(tree, parts)
   const log: string | undefined = program && formatLogCommand(program)
-  const ofProxy: Action = inspect(`On ${director}, read the log of ${balancer.name}`, log && `sudo ${log}`)
+  const checkProxy: Action = inspect(`On ${director}, read the log of ${balancer.name}`, log && `sudo ${log}`)
+  // The proxy has not sent the requests to the pool or website that has their page.
   if (isMisrouted && balancer.proxy)
     return [
       inspect(`On ${director}, check the names and the paths in the routes of ${balancer.name}`),
@@ -48,36 +51,41 @@ export function adviseOnTraffic(
       inspect(`On ${names}, check the firewall, and the route back to the clients`),
       inspect(`On ${director}, list the clients that wait (SYN_RECV)`, 'sudo ipvsadm -Lnc'),
     ]
-  if (failure === 'proxy' && balancer.proxy) return [ofProxy]
+  // The proxy has answered with an error itself. With IPVS, that proxy runs on a real server, which the cases below name.
+  if (failure === 'proxy' && balancer.proxy) return [checkProxy]
   const isLate: boolean = finding.kind === 'slow' || failure === 'timeout' || failure === 'queue'
-  const ofServer: Action = inspect(
+  const checkServer: Action = inspect(
     `On ${names}, ${isLate ? 'check the load, and what the application waits for' : 'read the log of the application'}`,
   )
-  if (failure === 'suspended' || (mayBeOfProxy(finding) && Number(code) < 500)) return [ofProxy, ofServer]
+  // The proxy has stopped using all servers after their errors, or nothing shows whether it or a server has chosen a 4xx.
+  if (failure === 'suspended' || (mayBeOfProxy(finding) && Number(code) < 500))
+    return [checkProxy, checkServer]
+  // `logServers` is the change that makes the log name the server of each request.
   if (balancer.logServers && culprits.length === 0 && lacksServers(finding))
-    return [ofServer, inspect(`To see which server it is, ${balancer.logServers}`)]
+    return [checkServer, inspect(`To see which server it is, ${balancer.logServers}`)]
   // 499 is the status of nginx for a client that has given up. A longer timeout of the proxy would not help that client.
   if (outliers.length === 0)
     return failure === 'timeout' && code !== 499 && balancer.timeoutSetting
       ? [
-          ofServer,
+          checkServer,
           orElse(fix(`If this time is normal, raise ${balancer.timeoutSetting} of ${balancer.name}`)),
         ]
-      : [ofServer, ...(balancer.proxy && failure !== 'status' ? [ofProxy] : [])]
+      : [checkServer, ...(balancer.proxy && failure !== 'status' ? [checkProxy] : [])]
+  // No sibling has served the failing pages, so they may be broken on every server.
   if (isUncompared(finding))
-    return [ofServer, inspect('Request one of these pages from another server of the pool')]
+    return [checkServer, inspect('Request one of these pages from another server of the pool')]
   // `lifetimes` only compares how long connections last. The other servers may seem fast because they refuse their work.
   if (source === 'lifetimes' && finding.kind === 'slow')
     return [
-      ofServer,
+      checkServer,
       orElse(inspect('If long connections are normal, find out why the others end theirs at once')),
     ]
   const drain: Action | undefined = adviseDrain(finding, all, names, parts)
-  if (drain === undefined) return [ofServer]
+  if (drain === undefined) return [checkServer]
   // The drain only covers pools with a finding. One with fewer requests needs longer to prove the same fault.
   const hasOtherPools: boolean = tree.pools.some(pool => !all.some(other => other.pool === pool))
   const again: string = '. Check again after the drain, because other pools may fail too'
-  return [drain, hasOtherPools ? inspect(ofServer.text + again) : ofServer]
+  return [drain, hasOtherPools ? inspect(checkServer.text + again) : checkServer]
 }
 
 /** Returns the action with which a person ends an alarm that no traffic can end. */
@@ -95,6 +103,7 @@ function adviseDrain(
 ): Action | undefined {
   const { tree, pool } = finding
   if (!canTakeOver(finding, parts)) return undefined
+  // One action drains the same hosts from all pools of this tree. A server on the director itself is identified by its name.
   const identify = ({ outliers }: TrafficFinding): string =>
     `${outliers.map(({ server }) => (server.host === tree.director ? server.name : (server.host ?? server.name)))}`
   const same = all.filter(
@@ -135,7 +144,10 @@ function findLoad(finding: TrafficFinding): number {
   return 1 + weigh(finding.outliers) / weigh(listStaying(finding))
 }
 
-/** True if the other servers can take the load of the outliers. Never for a pool that needs a database role, or has a queue. */
+/**
+ * True if the other servers can take the load of the outliers. Never for a pool that needs a database role, or has a queue.
+ * Each of them must be fast, and stay below its connection `limit`. The negated comparison also rejects a load of NaN.
+ */
 function canTakeOver(finding: TrafficFinding, parts: ClusterParts): boolean {
   const { tree, pool, outliers } = finding
   const load: number = findLoad(finding)

@@ -45,6 +45,7 @@ interface Narrower {
   readonly isCovered: boolean
 }
 
+/** Judges one kind of impact on one balancer of one director: first its pools, then its websites, then the whole program. */
 function judgeTree(tree: DirectorTree, kind: TrafficVerdict['kind'], runs: EarlierRuns): TrafficFinding[] {
   const scope: Scope = { tree, kind }
   const { findings: ofPools, covered } = judgePools(scope, runs)
@@ -79,11 +80,12 @@ function judgePools(scope: Scope, runs: EarlierRuns): { findings: TrafficFinding
   const covered = new Set<string>()
   const findings: TrafficFinding[] = scope.tree.pools.flatMap(pool => {
     const { name, services } = pool
+    // The pools of IPVS have no name, and no named websites.
     const own: Website[] = name === '' ? [] : (byPool.get(name)?.map(({ website }) => website) ?? [])
     const names: string[] = [name, ...own.flatMap(website => website.names)]
     const websites: string[] = nameWebsites(own, new Set([name]))
     const subject: TrafficSubject = { ...scope, pool, services, websites, names, label: `pool ${name}` }
-    // An empty pool has an alarm of its own.
+    // An empty pool has an alarm of its own. Traffic is ignored in a downtime, or if the site file turns off its thresholds.
     const isLeftOut: boolean = hasServer(pool) === 'no' || isTrafficIgnored(names, services, runs.snapshot)
     const finding: TrafficFinding | undefined = isLeftOut ? undefined : judgeSubject(subject, runs)
     if (isLeftOut || finding || findOpenAlarm(subject, runs)) covered.add(name)
@@ -92,7 +94,10 @@ function judgePools(scope: Scope, runs: EarlierRuns): { findings: TrafficFinding
   return { findings, covered }
 }
 
-/** Judges a website or a program. Its open alarm only gives way to a narrower finding that has lasted. */
+/**
+ * Judges a website or a program, unless the narrower subjects cover it.
+ * If it has an open alarm, it is only skipped for a narrower finding that has lasted long enough for a notification.
+ */
 function judgeWider(
   subject: TrafficSubject,
   { findings, isCovered }: Narrower,
@@ -142,6 +147,7 @@ function hasExcusedImpact(
   ].some(mayHaveImpact)
 }
 
+/** True if the recent buckets or the long-term history (`past`) have failed or slow requests, or if there is no traffic data. */
 function mayHaveImpact({ traffic }: Pool | Website): boolean {
   return traffic?.some(({ buckets, past }) => buckets.some(hasImpact) || mayAlarm(past)) ?? true
 }

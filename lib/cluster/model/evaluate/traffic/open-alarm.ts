@@ -60,6 +60,7 @@ export function continueAlarm(
   now: number,
 ): AlarmVerdict | undefined {
   if (fresh === undefined) return open && holdAlarm(open, subject, now)
+  // How much later than the saved one the last affected request of this run has come.
   const addedMs: number = now - 1000 * fresh.impact.lastSeen - (open?.lastImpact ?? 0)
   // Without new failures, keep the saved proof. A fresh one would contain the good requests since the repair, and be weaker.
   if (open !== undefined && fresh.impact.lastSeen >= presentSeconds && addedMs < maxJitterMs)
@@ -83,7 +84,7 @@ function isCritical(
 ): boolean {
   if (kind === 'slow') return false
   // If the source only covers a share of the servers, their failures count for that share of the pool.
-  const limit: number = critical / (part?.share ?? 1)
+  const threshold: number = critical / (part?.share ?? 1)
   const windows = [impact, impact.proof]
   // To fall to WARNING, the share must be under a third of the threshold, with strong evidence that it is below the threshold.
   // The window must not be much longer than the fault, because the requests before the fault dilute its share.
@@ -93,11 +94,18 @@ function isCritical(
       windows.some(window => rateImpact(window) >= critical / 3) ||
       evidenceBelowShare(impact.proof, critical) < evidence.ofOpenAlarm
     )
-  if (open === undefined) return outliers.length > 0 ? rateImpact(impact) >= limit : hasReached(impact, limit)
-  return windows.some(window => evidenceForThreshold(window, limit) >= evidence.ofImpact)
+  // A new alarm is CRITICAL if its share has reached the threshold. With outliers, that needs no further statistical evidence.
+  if (open === undefined)
+    return outliers.length > 0 ? rateImpact(impact) >= threshold : hasReached(impact, threshold)
+  // To rise from WARNING, it needs as much evidence as a new impact.
+  return windows.some(window => evidenceForThreshold(window, threshold) >= evidence.ofImpact)
 }
 
-/** Repeats an open alarm for which this run has no new impact. Returns undefined if the requests since prove a repair. */
+/**
+ * Repeats an open alarm for which this run has no new impact. Returns undefined if the requests since prove a repair.
+ * An alarm with outliers (servers that did worse than their siblings) lasts while one of them is not proven to be repaired.
+ * Any other one follows the traffic of its whole subject. Without traffic data, nothing is proven.
+ */
 function holdAlarm(open: TrafficAlarm, subject: AlarmSubject, now: number): AlarmVerdict | undefined {
   const { pool, limits } = subject
   const { kind, source, minMs, slowShare, lasted, isCritical } = open
@@ -108,31 +116,33 @@ function holdAlarm(open: TrafficAlarm, subject: AlarmSubject, now: number): Alar
   const impact = { ...open.shown, proof: open.proof, lasted, lastSeen }
   const judged: Server[] = pool ? listJudged(pool) : []
   // Prefer the source of the alarm. Another one with statuses will do: HAProxy shows the same requests in counters and log.
-  const select = (all: readonly Traffic[] = []): Traffic | undefined =>
+  const selectSource = (all: readonly Traffic[] = []): Traffic | undefined =>
     all.find(traffic => traffic.source === source) ??
     all.find(traffic => showsStatus(traffic) && showsStatus(open))
   // The threshold for the share of slow responses. With a `slow` time from the site file, it is the median that counts.
   const slowShareLimit: number =
     minMs === limits.slowMs && shareOf(open.proof) >= medianShare ? medianShare : defaultFailureThreshold
   // An outlier needs 4 times the failures of the other servers, so the threshold is at least that.
-  const limit: number = Math.max(
+  const threshold: number = Math.max(
     kind === 'slow' ? slowShareLimit : limits.warning,
-    4 * rateSiblings(open, judged, select),
+    4 * rateSiblings(open, judged, selectSource),
   )
-  const lasts = (traffic: Traffic | undefined, proof: TrafficAlarm['proof']): boolean =>
-    traffic === undefined || !isRepaired(traffic, { proof, lasted, lastSeen }, limit, minMs)
-  const whole: Traffic | undefined = pool
-    ? (findPoolTraffic(pool, source) ?? select(pool.traffic))
-    : select(subject.traffic)
+  const isUnrepaired = (traffic: Traffic | undefined, proof: TrafficAlarm['proof']): boolean =>
+    traffic === undefined || !isRepaired(traffic, { proof, lasted, lastSeen }, threshold, minMs)
+  const ofSubject: Traffic | undefined = pool
+    ? (findPoolTraffic(pool, source) ?? selectSource(pool.traffic))
+    : selectSource(subject.traffic)
   // A server that has left its pool affects no client.
   const outliers = open.outliers.flatMap(({ name, proof }) => {
     const server: Server | undefined = findNamed(judged, name)
     // An agent omits the traffic of single servers if its response gets too large. The traffic of the pool then decides.
     const isUnproven: boolean =
-      pool?.traffic && !server?.traffic ? lasts(whole, open.proof) : lasts(select(server?.traffic), proof)
+      pool?.traffic && !server?.traffic
+        ? isUnrepaired(ofSubject, open.proof)
+        : isUnrepaired(selectSource(server?.traffic), proof)
     return server && isUnproven ? { server, seen: { ...impact, ...proof, proof } } : []
   })
-  const isOpen: boolean = open.outliers.length > 0 ? outliers.length > 0 : lasts(whole, open.proof)
+  const isOpen: boolean = open.outliers.length > 0 ? outliers.length > 0 : isUnrepaired(ofSubject, open.proof)
   return isOpen
     ? { kind, source, impact, minMs, slowShare, outliers, siblings: [], isCritical, held: open }
     : undefined
@@ -145,11 +155,13 @@ function holdAlarm(open: TrafficAlarm, subject: AlarmSubject, now: number): Alar
 function rateSiblings(
   { source, outliers }: TrafficAlarm,
   servers: readonly Server[],
-  select: (all?: readonly Traffic[]) => Traffic | undefined,
+  selectSource: (all?: readonly Traffic[]) => Traffic | undefined,
 ): number {
   if (source !== 'connections') return 0
   const siblings: Server[] = servers.filter(({ name }) => !hasNamed(outliers, name))
   return shareOf(
-    sumBuckets(siblings.flatMap(({ traffic }) => select(traffic) ?? []).map(traffic => sumPresent(traffic))),
+    sumBuckets(
+      siblings.flatMap(({ traffic }) => selectSource(traffic) ?? []).map(traffic => sumPresent(traffic)),
+    ),
   )
 }

@@ -44,36 +44,44 @@ const min = { resent: 15, peers: 3 }
 /** Seconds after a failover in which the old connections still retransmit. */
 const settlingSeconds: number = 15
 
-/** Returns one problem for each host with a loss. It skips a host with `slow-link`, which explains a loss already. */
+/**
+ * Returns one problem for each host with a loss. It skips a host with `slow-link`, which explains a loss already.
+ * If all real servers that send counters have a loss, and there are at least two, it returns one problem of the director instead.
+ */
 export function judgePacketLoss(facts: Facts): Problem[] {
   const { snapshot, findDirector } = facts
   if (findTrafficThresholds(snapshot.trafficSettings) === undefined) return []
-  const since: number = findCalmSeconds(snapshot)
+  const calmSeconds: number = findCalmSeconds(snapshot)
   const slowLinks = new Set(facts.findings.flatMap(({ rule, host }) => (rule === 'slow-link' ? host : [])))
   const all: PacketLoss[] = snapshot.views.flatMap(view =>
-    slowLinks.has(view.host) ? [] : (findLoss(view, since, facts) ?? []),
+    slowLinks.has(view.host) ? [] : (findLoss(view, calmSeconds, facts) ?? []),
   )
   // Several hosts may show the loss of one. Its own numbers come first.
   const losses: PacketLoss[] = groupAlike(
     all.toSorted(orderBy(({ place }) => place === 'server')),
     ({ host }) => host,
   ).map(([loss]) => loss)
-  const shared: PacketLoss[] = losses.filter(({ host, place }) => place !== 'server' && !findDirector(host))
-  const { length } = snapshot.views.filter(({ host, segments }) => segments && !findDirector(host))
+  const ofServers: PacketLoss[] = losses.filter(
+    ({ host, place }) => place !== 'server' && !findDirector(host),
+  )
+  const { length: serverCount } = snapshot.views.filter(
+    ({ host, segments }) => segments && !findDirector(host),
+  )
   const host: string | undefined = facts.directors.find(({ isActive }) => isActive)?.name
-  const [first] = shared
-  if (first === undefined || host === undefined || shared.length < Math.max(2, length))
+  const [first] = ofServers
+  if (first === undefined || host === undefined || ofServers.length < Math.max(2, serverCount))
     return losses.map(loss => reportLoss(loss, facts))
   // All real servers have lost packets. That is one fault, on the path through the director.
   const text: string = 'all real servers resend lost packets, probably on the network path that they share'
+  // A problem of the director itself already stands for that fault.
   const isKnown: boolean = slowLinks.has(host) || losses.some(loss => loss.host === host)
   return [
-    ...losses.filter(loss => !shared.includes(loss)),
+    ...losses.filter(loss => !ofServers.includes(loss)),
     ...(isKnown ? [] : [{ ...first, host, text, place: 'common' as const }]),
   ].map(loss => reportLoss(loss, facts))
 }
 
-/** Returns the seconds since the last failover or outage. */
+/** Returns the seconds since the last failover has settled, or since the last outage. Infinity if there was neither. */
 function findCalmSeconds(snapshot: Snapshot): number {
   const { views, ended } = snapshot
   const failovers = views.flatMap(({ instances = [], clock, time = ended }) =>
@@ -94,23 +102,29 @@ function findCalmSeconds(snapshot: Snapshot): number {
  * Finds packet loss on one host.
  * Counters cannot tell one client with a bad line from a loss for all, so pings or several peers must confirm them.
  */
-function findLoss({ host, segments }: HostView, since: number, parts: ClusterParts): PacketLoss | undefined {
+function findLoss(
+  { host, segments }: HostView,
+  calmSeconds: number,
+  parts: ClusterParts,
+): PacketLoss | undefined {
   // In `traffic`, a resent segment counts as failed. `others` sums the connections to all peers except the worst one.
   const { traffic, pings = [], others = { peers: 0, sent: 0, resent: 0 } } = segments ?? {}
   const lossy = pings.filter(({ lost }) => lost > 0)
   const limit: number = lossy.length > 0 ? resentLimits.withPings : resentLimits.withPeers
-  const isWide: boolean = others.peers >= min.peers && others.resent >= others.sent * resentLimits.withPings
-  if (traffic === undefined || (lossy.length === 0 && !isWide)) return undefined
-  // `since` skips the retransmissions of a past failover or outage. Lost pings show a present loss, so they need no such limit.
+  const hasManyPeers: boolean =
+    others.peers >= min.peers && others.resent >= others.sent * resentLimits.withPings
+  if (traffic === undefined || (lossy.length === 0 && !hasManyPeers)) return undefined
+  // `since` skips the retransmissions of a past failover or outage. Lost pings show a present loss, and need no such limit.
   const impact = findImpact(traffic, {
     limit,
     share: usualShare,
-    since: lossy.length > 0 ? undefined : since,
+    since: lossy.length > 0 ? undefined : calmSeconds,
   })
   if (impact === undefined || impact.failed < min.resent) return undefined
-  // Without lost pings, a heavy loss must still show at the higher threshold.
+  // Without lost pings, a heavy loss counts as over as soon as it has fallen below `heavyLoss.end`.
   const isHeavy: boolean = lossy.length === 0 && shareOf(impact) >= heavyLoss.begin
-  if (isHeavy && !findImpact(traffic, { limit: heavyLoss.end, share: usualShare, since })) return undefined
+  if (isHeavy && !findImpact(traffic, { limit: heavyLoss.end, share: usualShare, since: calmSeconds }))
+    return undefined
   // If the pings to only one of several neighbours get lost, the loss is on that neighbour.
   const address: string | undefined = lossy.length === 1 && pings.length > 1 ? lossy[0]?.server : undefined
   const sum = (key: 'sent' | 'lost'): number => sumBy(address ? lossy : pings, ping => ping[key])
@@ -163,6 +177,7 @@ function reportLoss(
     place: isServer ? 'real server' : 'director',
     about: {},
     servers: isServer ? new Set([host]) : undefined,
+    // Only a loss with a known place explains the lost pings of other checks.
     explains: place === 'way' ? undefined : clusterRules['segments-resent'].explains,
   }
 }

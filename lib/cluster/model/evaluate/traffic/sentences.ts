@@ -1,4 +1,8 @@
-/** The sentences about failed and slow requests of real clients. */
+/**
+ * The sentences about failed and slow requests of real clients. In a finding, `outliers` are the servers that do worse than the
+ * others of their pool (`siblings`), and `part` means that the source only covers some. `balancer.proxy` is absent for
+ * IPVS.
+ */
 
 import type { Server } from '@lvs/balancers/pools'
 import { bucketRangeSeconds, shareOf, type TimeBucket, tooLarge } from '@lvs/balancers/traffic'
@@ -37,6 +41,7 @@ function isOfSomePages({ slowShare = 1 }: TrafficFinding): boolean {
   return slowShare < 0.9
 }
 
+/** Names what the clients use: its websites, or else the pool if another one shares its services, or else the services. */
 function nameSubject({ websites, pool, services, tree }: TrafficFinding): string {
   const [first] = websites
   if (first !== undefined) return websites.length > 1 ? `${first} and ${websites.length - 1} more` : first
@@ -51,6 +56,7 @@ function nameSubject({ websites, pool, services, tree }: TrafficFinding): string
 
 /** Describes who has given the bad responses: `app2 answers 500, although it passes its health check`. */
 export function describeCause(finding: TrafficFinding): string {
+  // A proxy may choose the server by the URL, so pages that only an outlier has served may be broken everywhere.
   const doubt: string = isUncompared(finding) ? '. No other server was seen to serve these pages' : ''
   return `${isSeenNow(finding) ? '' : 'Last seen: '}${describeAnswers(finding)}${doubt}`
 }
@@ -62,6 +68,7 @@ function blame(finding: TrafficFinding, one: string, several: string): string {
   // With IPVS, the kind `proxy` means a proxy on a real server, so that server is named below.
   if (impact.failure?.kind === 'proxy' && tree.balancer.proxy) return `${proxy} itself ${one}`
   if (mayBeOfProxy(finding)) return `${proxy} or a backend ${one}`
+  // Culprits are the servers whose own traffic shows the impact. Candidates are all that may have got the requests.
   const culprits: Server[] = listCulprits(finding)
   if (culprits.length > 0) return withVerb(namesOf(culprits), one, several, maxNamed)
   // Since the last error of an open alarm, its server may have left the pool.
@@ -77,6 +84,10 @@ function nameCandidates(finding: TrafficFinding): string {
   return joinWords(namesOf(listCandidates(finding)), maxNamed)
 }
 
+/**
+ * Says how the requests fail. The kind `status` is an error status of a server, and `proxy` one of the proxy itself.
+ * The source `handshakes` shows TCP handshakes that never complete. `isMisrouted`: the proxy has taken a wrong route.
+ */
 function describeAnswers(finding: TrafficFinding): string {
   const { kind, impact, tree, source, outliers } = finding
   if (kind === 'slow') return describeWaits(finding)

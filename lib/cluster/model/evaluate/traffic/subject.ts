@@ -94,37 +94,41 @@ export function findOpenAlarm(subject: TrafficSubject, { alarms }: EarlierRuns):
 
 /**
  * Returns the finding of a subject, from this run or from its open alarm. Undefined if it is healthy, ignored, or has no data.
+ * It judges the requests since the last repair (`fresh`), and then combines that verdict with the open alarm.
  */
 export function judgeSubject(subject: TrafficSubject, runs: EarlierRuns): TrafficFinding | undefined {
   const { kind, tree, pool, websites, services, names, traffic = [] } = subject
   const { snapshot } = runs
   const occurrence: Occurrence | undefined = findOpenAlarm(subject, runs)
-  const all: readonly Traffic[] = pool ? [pool, ...pool.servers].flatMap(each => each.traffic ?? []) : traffic
-  if (all.length === 0 && occurrence === undefined) return undefined
+  const sources: readonly Traffic[] = pool
+    ? [pool, ...pool.servers].flatMap(each => each.traffic ?? [])
+    : traffic
+  if (sources.length === 0 && occurrence === undefined) return undefined
   const limits: TrafficLimits | undefined = findTrafficThresholds(snapshot.trafficSettings, names, services)
   if (limits === undefined || isTrafficIgnored(names, services, snapshot)) return undefined
   const judgeSince = (repairs: readonly number[]): TrafficVerdict | undefined => {
     const question: TrafficQuestion = {
       kind,
       limits,
+      // The seconds since the latest repair. Infinity, and so no limit, if there is none.
       since: Math.min(...repairs.map(repair => measureSince(repair, snapshot))),
     }
     return pool ? judgePool(pool, question) : judgeWhole(traffic, question)
   }
   const { repairs, failedPages } = listRepairs(subject, runs)
-  const first: TrafficVerdict | undefined = judgeSince(repairs)
+  const sinceRepairs: TrafficVerdict | undefined = judgeSince(repairs)
   // A failing test page is no outage. It only explains the earlier failures if test requests may have caused them all.
   const fresh =
-    first && failedPages.length > 0 && mayBeTestRequests(first.impact)
+    sinceRepairs && failedPages.length > 0 && mayBeTestRequests(sinceRepairs.impact)
       ? judgeSince([...repairs, ...failedPages])
-      : first
+      : sinceRepairs
   const verdict = continueAlarm(occurrence?.alarm, fresh, { pool, traffic, limits }, snapshot.ended)
   // A `held` verdict only repeats the open alarm. If its source is lost, the rule `source-lost` takes over.
   if (verdict === undefined || (verdict.held && services.some(key => runs.unseen.has(key)))) return undefined
-  // A short burst needs no proof of its end.
+  // A burst that was too short for a notification needs no proof of its end. It is over after about a minute.
   if (verdict.impact.lasted < minSecondsForNotification && verdict.impact.lastSeen >= presentSeconds)
     return undefined
-  const hasPast: boolean = all.some(
+  const hasPast: boolean = sources.some(
     traffic => traffic.source === verdict.source && traffic.past !== undefined,
   )
   return { ...verdict, tree, pool, websites, services, id: identify(subject), occurrence, hasPast }
@@ -143,11 +147,13 @@ function listRepairs(
     runs.outages.filter(outage => isOutageOf(outage, services, pool)),
     ({ isOfPage }) => (isOfPage ? 'ofPages' : 'ofAll'),
   )
+  // A program has no `names`. Its sum contains all websites and pools, so each downtime that is over counts for it.
   const downtimes = runs.downtimes.filter(
     downtime =>
       names.includes(downtime.subject) ||
       (names.length === 0 && !runs.snapshot.planned?.includes(downtime.subject)),
   )
+  // For a pool, only its own alarm counts. For a website or a program, each alarm about one of its services does.
   const alarms = runs.alarms.filter(
     alarm => sharesClients(alarm, subject) && (pool === undefined || alarm.subject === identify(subject)),
   )

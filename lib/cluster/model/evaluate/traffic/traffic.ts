@@ -24,7 +24,10 @@ const maxFindings: number = 50
  */
 const maxUnprovenSeconds: number = 86_400
 
-/** Returns a problem for the impact of each finding, and a second one for its outliers if it has any. */
+/**
+ * Returns a problem for the impact of each finding, and a second one for its outliers if it has any.
+ * A finding has an `occurrence` if its alarm is already open. `impact.lastSeen` is the seconds since the last affected request.
+ */
 export function judgeTraffic(facts: Facts): Problem[] {
   const findings: TrafficFinding[] = listFindings(facts)
     .toSorted(
@@ -36,7 +39,7 @@ export function judgeTraffic(facts: Facts): Problem[] {
     .slice(0, maxFindings)
   return findings.flatMap(traffic => {
     const advice: Action[] = adviseOnTraffic(traffic, findings, facts)
-    // Without visitors, only a person can tell that a fault is fixed.
+    // If an open alarm has had no new impact for minutes, it may lack the visitors for a proof. A person can then end it.
     const confirmation: Action | undefined =
       traffic.occurrence && traffic.impact.lastSeen >= bucketRangeSeconds
         ? adviseConfirmation('you have fixed and tested it', facts.snapshot)

@@ -59,59 +59,69 @@ export const maxListed: number = 2
 /**
  * Compares the settings for one fault. Returns undefined for planned work, for a test request without a result, and if no host
  * has sent settings. A journal is the saved list of the changes of one host.
+ * It finds the last good snapshot and the hosts on the path of the clients, lists their changes since, and selects those that the
+ * rule blames. If no rule knows the cause (`isOpen`), all changes count, and so do the differences from working hosts.
  */
 export function inquire(fault: Fault, context: FaultContext): Inquiry | undefined {
   const { cause, hurtsUsers } = fault
-  const known: string[] = context.settings.listHosts()
+  const hostsWithSettings: string[] = context.settings.listHosts()
   // With `change`, the rule has found the change itself.
-  if (known.length === 0 || fault.isPlanned || isDoubt(cause) || cause.values.change) return undefined
+  if (hostsWithSettings.length === 0 || fault.isPlanned || isDoubt(cause) || cause.values.change)
+    return undefined
   const good: GoodSnapshot | undefined = findLastGood(fault, context)
-  const path: FaultHosts = findFaultHosts(fault, good, context)
-  const hosts: string[] = known.filter(host => path.all.has(host))
+  const faultHosts: FaultHosts = findFaultHosts(fault, good, context)
+  const hosts: string[] = hostsWithSettings.filter(host => faultHosts.all.has(host))
   const isOn = (some: ReadonlySet<string>, setting: ListedSetting) =>
     setting.hosts.some(host => some.has(host))
-  const all: ListedSetting[] = [
-    ...(good ? listChanges(known, good.time, context).sort(orderBy(({ until }) => until)) : []),
-    ...listPending(known, context),
-  ].filter(setting => isOn(path.all, setting))
-  const isBlamed = (setting: ListedSetting): boolean => isOn(path.failing, setting) && blames(fault, setting)
-  const doubt = findDoubt(fault, good, all, context)
+  const changesOnPath: ListedSetting[] = [
+    ...(good ? listChanges(hostsWithSettings, good.time, context).sort(orderBy(({ until }) => until)) : []),
+    ...listPending(hostsWithSettings, context),
+  ].filter(setting => isOn(faultHosts.all, setting))
+  const isBlamed = (setting: ListedSetting): boolean =>
+    isOn(faultHosts.failing, setting) && blames(fault, setting)
+  const doubt = findDoubt(fault, good, changesOnPath, context)
+  // `isUnproven`: clients are affected, but the cause of this fault need not be the reason.
   const isOpen: boolean = doubt !== undefined || fault.isUnproven || showsOnlySymptom(cause)
-  const blamed: ListedSetting[] = doubt ? [] : all.filter(isBlamed)
-  // A blamed change hides all others, unless the fault is a lost server or an empty pool.
+  const blamed: ListedSetting[] = doubt ? [] : changesOnPath.filter(isBlamed)
+  // A blamed change hides all others, unless the fault is a lost server (`member`) or an empty pool.
+  // Otherwise all changes are listed if the cause is open, or if clients are affected (`hurtsUsers`).
   const isProven: boolean = blamed.length > 0 && cause.shows !== 'member' && cause.shows !== 'pool'
-  const relevant: ListedSetting[] = !isProven && (isOpen || hurtsUsers) ? all : blamed
-  const isCalm: boolean =
-    isOpen && all.length === 0 && [...path.all].every(host => context.settings.hasSent(host))
-  const differences = listDifferences(hosts, path, good, context).filter(
+  const relevant: ListedSetting[] = !isProven && (isOpen || hurtsUsers) ? changesOnPath : blamed
+  const isUnchanged: boolean =
+    isOpen && changesOnPath.length === 0 && [...faultHosts.all].every(host => context.settings.hasSent(host))
+  const differences = listDifferences(hosts, faultHosts, good, context).filter(
     each => (isOpen || isBlamed(each)) && !isOtherListener(each, fault),
   )
   // First comes the kind that the sentence of the fault refers to: keepalived.conf, or the network if servers are unreachable
   // (`way`). Then come the changes of the failing hosts.
-  const byPlace = orderBy<ListedSetting>(
+  const byRelevance = orderBy<ListedSetting>(
     setting =>
       doubt === 'unchanged'
         ? setting.kind !== 'keepalived'
         : fault.shared?.location === 'way' && !isOfNetwork(setting),
-    setting => !isOn(path.servers, setting),
-    setting => !isOn(path.failing, setting),
-    setting => setting.hosts.some(host => !path.failing.has(host)),
+    setting => !isOn(faultHosts.servers, setting),
+    setting => !isOn(faultHosts.failing, setting),
+    setting => setting.hosts.some(host => !faultHosts.failing.has(host)),
     setting => !isBlamed(setting),
   )
   return {
     good,
     doubt,
     isOpen,
-    hosts: path.all,
-    changes: relevant.toSorted(byPlace).slice(0, maxListed),
+    hosts: faultHosts.all,
+    changes: relevant.toSorted(byRelevance).slice(0, maxListed),
     omitted: Math.max(0, relevant.length - maxListed),
     differences,
     blamed: doubt ? [] : [...blamed, ...differences.filter(isBlamed)],
-    unchanged: isCalm ? hosts.filter(host => isCoveredByJournal(host, good, context)) : [],
+    unchanged: isUnchanged ? hosts.filter(host => isCoveredByJournal(host, good, context)) : [],
   }
 }
 
-/** Returns the last snapshot without the fault. Client traffic proves a fault late, so the time is also before its `lasted`. */
+/**
+ * Returns the last snapshot without the fault. Client traffic proves a fault late, so the time is also before its `lasted`.
+ * `alike` is the cause on each host, and `hurting` are the problems that affect clients. A cause may be older than its impact, so
+ * without a good snapshot for both, the failed requests alone decide.
+ */
 function findLastGood(
   { alike, hurting }: Fault,
   { settings, ended }: FaultContext,
@@ -127,7 +137,9 @@ function blames({ cause }: Fault, { kind, name }: SectionDifference): boolean {
   const { check, rule, values } = cause
   if (hasTrait(values.reason ?? rule, 'certificate')) return kind === 'certificate'
   if (isMistakeInFile(check, rule)) return kind === 'keepalived'
+  // A summarizing finding has the rule behind it in `reason`. `sysctl` limits the blame to sysctls with this text in their name.
   const { blames = [], sysctl = '' } = findRule(check, `${values.reason}`) ?? findRule(check, rule) ?? {}
+  // A program that has stopped or started takes its listeners with it.
   if (kind === 'program' && name === 'state') return blames.includes('listener')
   return blames.includes(kind) && (kind !== 'sysctl' || name.includes(sysctl))
 }
@@ -139,7 +151,10 @@ function isOtherListener({ kind, before, after = before }: SectionDifference, fa
   return kind === 'listener' && used.length > 0 && !used.some(({ port }) => after?.endsWith(`:${port}`))
 }
 
-/** True if the rule only says what fails. For a silent host, a stopped program or lost packets, it knows the next step. */
+/**
+ * True if the rule only says what fails (`shows`), and blames no setting.
+ * For a silent host, a stopped keepalived, a named `program` or lost packets (`way`), it knows the next step.
+ */
 function showsOnlySymptom({ check, rule, shows, place, values }: Problem): boolean {
   if (findRule(check, rule)?.blames || (hasTrait(rule, 'silent host') && place !== 'VIP')) return false
   if (shows === 'keepalived' || shows === 'way' || values.program !== undefined) return false
@@ -170,6 +185,7 @@ function findDoubt(
     return undefined
   // A failover brings other settings into play.
   if (context.directors.some(({ name }) => hasTakenOver(name, good, context))) return undefined
+  // True if the journal proves that no blamed setting of this host has changed.
   const isSame = (host: string): boolean =>
     isCoveredByJournal(host, good, context) &&
     !context.settings.listUncovered(host, good.time).some(({ kind }) => kinds.includes(kind)) &&

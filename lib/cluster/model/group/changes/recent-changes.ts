@@ -68,7 +68,7 @@ export function withoutKeepalivedIpvsChanges<Own extends SectionDifference>(
   { problems, findDirector }: FaultContext,
 ): OnHosts<Own>[] {
   // True if a rule has found that somebody has changed the IPVS table while keepalived runs.
-  const isByHand: boolean =
+  const isTableEditedByHand: boolean =
     all.some(({ kind }) => kind === 'ipvs') &&
     findDirector(host)?.keepalived.or(false) === true &&
     problems.some(
@@ -78,11 +78,13 @@ export function withoutKeepalivedIpvsChanges<Own extends SectionDifference>(
   const edited = new Set(all.flatMap(({ kind, within }) => (kind === 'keepalived' ? within.slice(0, 1) : [])))
   const isByKeepalived = ({ kind, name, after, within: [service] }: Own): boolean => {
     if (kind !== 'ipvs') return false
-    // Then most changes count. A removed real server does not, because the rules name it in any case.
-    if (isByHand)
+    // After an edit by hand, only two changes are dropped: a removed real server, which the rules name in any case, and a weight
+    // of a virtual server whose block has changed too.
+    if (isTableEditedByHand)
       return name === healthCheckedSettings.server
         ? after === undefined
         : name === healthCheckedSettings.weight && edited.has(service ?? '')
+    // Otherwise keepalived accounts for whole virtual servers, all in an edited block, and the real servers and weights.
     if (service === undefined) return name === 'virtual server'
     return (
       edited.has(service) || name === healthCheckedSettings.server || name === healthCheckedSettings.weight

@@ -23,13 +23,14 @@ const maxFaults: number = 10
 
 /**
  * Returns all faults after joining. The fault whose rule knows the setting best leads, and the others become its consequences.
+ * The candidates are sorted with the best leaders first. Each joins the first leader that it follows, or becomes a leader itself.
  */
 export function joinByChange(context: FaultContext): readonly Fault[] {
-  const open: Fault[] = context.faults.filter(({ isPlanned, cause }) => !isPlanned && !cause.isDoubted)
+  const joinable: Fault[] = context.faults.filter(({ isPlanned, cause }) => !isPlanned && !cause.isDoubted)
   const { settings } = context
   const hasChanges = (host: string): boolean => settings.readChanges(host).length > 0
-  if (open.length < 2 || !settings.listHosts().some(hasChanges)) return context.faults
-  const candidates: Candidate[] = open
+  if (joinable.length < 2 || !settings.listHosts().some(hasChanges)) return context.faults
+  const candidates: Candidate[] = joinable
     .slice(0, maxFaults)
     .flatMap(fault => {
       const inquiry: Inquiry | undefined = inquire(fault, context)
@@ -62,10 +63,12 @@ function isAtReportedLine({ blamed, fault: { cause } }: Candidate): boolean {
  * cause of its own, lies behind the changed host, and did not begin earlier.
  */
 function follows(candidate: Candidate, leader: Candidate, context: FaultContext): boolean {
+  // `unlinked`: the candidate is a mistake in keepalived.conf that nothing links to a failure.
   if (leader.isOpen || leader.blamed.length === 0 || candidate.doubt === 'unlinked') return false
   const { cause, hurtsUsers } = candidate.fault
   const { values, services: ofLeader } = leader.fault.cause
-  // A mistake outside of the virtual servers only explains why two directors differ if its own line has changed.
+  // A candidate with a `peer` is a difference between two directors. A leader with a `line` but without services is a mistake
+  // outside of the virtual servers. It only explains that difference if its own line has changed.
   if (cause.peer && values.line && !ofLeader?.size && !isAtReportedLine(leader)) return false
   const settings = new Set(leader.blamed.map(identifySetting))
   // Of several changes, only the line of a mistake shows which one has caused it.
@@ -78,6 +81,7 @@ function follows(candidate: Candidate, leader: Candidate, context: FaultContext)
   // The candidate only sees lost packets (`way`), or its rule blames settings of which none has changed.
   const isEffect: boolean = cause.shows === 'way' || findRule(cause.check, cause.rule)?.blames !== undefined
   const lacksCause: boolean = candidate.isOpen || (hurtsUsers && isEffect)
+  // A leader that is not known to affect clients still counts if it is CRITICAL, and names all services of the candidate.
   const isForeseen: boolean =
     leader.fault.state === 'CRITICAL' && cause.services?.isSubsetOf(services) === true
   return (

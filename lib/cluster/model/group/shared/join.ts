@@ -29,7 +29,11 @@ interface Group {
 /** The maximum number of faults that are examined. A broken agent must not keep the judge busy, so further faults stay apart. */
 const maxFaults: number = 1_000
 
-/** Returns the faults after joining those with a shared cause. A joined fault takes the place of its first member. */
+/**
+ * Returns the faults after joining those with a shared cause. A joined fault takes the place of its first member.
+ * It groups the losses by location and directors, then by their onset, then by what their servers share.
+ * If the directors have lost `all` servers, the group also takes the other faults that show lost packets.
+ */
 export function joinSharedCauses(context: FaultContext): readonly Fault[] {
   const { faults } = context
   if (!faults.some(({ cause }) => findFailureLocation(cause))) return faults
@@ -101,11 +105,13 @@ function isSideEffect(fault: Fault, loss: ServerLoss, context: FaultContext): bo
   const fits: boolean = fault.alike.every(({ check, rule, state, shows, host, place, values }) => {
     // `holder`: another director reports that nobody answers ARP for the VIP.
     if (shows === 'holder' && state !== 'UNKNOWN') return true
+    // A problem of a host fits if it is on one of these directors, and shows lost packets or blames the firewall.
     if (place !== 'VIP' && place !== 'service')
       return (
         directors.includes(host) &&
         (hasTrait(rule, 'lost packets') || findRule(check, rule)?.blames?.includes('filter'))
       )
+    // A ping or a test request fits if nothing has come back, and one of these directors has its VIP (`host`).
     const isSilent: boolean =
       hasTrait(rule, 'silent host') || (hasTrait(values.reason, 'no reply') && !values.isConnected)
     return isSilent && context.findVip(host).holders.some(holder => directors.includes(holder))
@@ -129,11 +135,12 @@ const findPort = ({ address }: Server): string => `${splitAddress(address).port}
 function indexParts(losses: NonEmpty<ServerLoss>, context: FaultContext): (loss: ServerLoss) => SharedPart {
   const [{ location, directors }] = losses
   if (location === 'name') return () => ({ kind: 'resolver' })
+  // The servers respond, so they only share a cause if the same addresses fail in the same way.
   if (location !== 'way') return indexServers(losses, loss => `${loss.address} ${loss.defect?.kind}`)
   const lost = new Set(losses.flatMap(({ servers }) => servers))
-  const others: Server[] = listReachable(directors, context).filter(server => !lost.has(server))
+  const reachable: Server[] = listReachable(directors, context).filter(server => !lost.has(server))
   const makeScope = (kind: SharedPart['kind'], findName: (server: Server) => string | undefined): Scope => {
-    const working = new Set(others.map(findName))
+    const working = new Set(reachable.map(findName))
     const failing = Map.groupBy(lost, findName)
     return ({ servers }) => {
       const [name, ...more] = new Set(servers.map(findName))
@@ -143,6 +150,7 @@ function indexParts(losses: NonEmpty<ServerLoss>, context: FaultContext): (loss:
       return new Set(failing.get(name)?.map(findHost)).size < minHosts ? undefined : { kind, name }
     }
   }
+  // One name for all servers: this scope only fits if no server is reachable.
   const inAll: Scope = makeScope('all', () => '')
   const inSubnet: Scope = makeScope('subnet', indexSubnets(directors, context))
   const onPort: Scope = makeScope('port', findPort)

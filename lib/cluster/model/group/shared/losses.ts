@@ -27,7 +27,7 @@ export interface ServerLoss {
   readonly onset: OnsetWindow
 }
 
-/** Matches what the repeated health checks of keepalived report if no packet returns. */
+/** Matches the failures of a health check in which no packet of the server returns. `E…` is an errno, such as EPERM. */
 const ofSilence: RegExp =
   /^(?:silent|no-ping|no-host|denied|unreachable|own-drops|no-own-route|no-route-at-router|E[A-Z]+)$/
 
@@ -51,6 +51,9 @@ export function blamesDirector({ rule }: Problem): boolean {
   return hasTrait(rule, 'blocks servers')
 }
 
+/**
+ * Returns a loss for each fault whose cause has a failure location, and whose servers are found in the pools of its directors.
+ */
 export function listServerLosses(faults: readonly Fault[], context: FaultContext): ServerLoss[] {
   const entries = Map.groupBy(
     context.trees.flatMap(({ director, pools }) =>
@@ -58,6 +61,7 @@ export function listServerLosses(faults: readonly Fault[], context: FaultContext
     ),
     ({ director, server }) => `${director} ${server.name}`,
   )
+  // Returns the servers that a problem names, within its pools and services. They must be down, unless the director blocks them.
   const listEntries = (problem: Problem) => {
     const { host, servers = [], about } = problem
     const services = new Set(about.services)
@@ -84,6 +88,7 @@ export function listServerLosses(faults: readonly Fault[], context: FaultContext
   })
 }
 
+/** True if a server is dead, or missing or at weight 0 in the IPVS table. One that the operator drains or disables is not. */
 function isDown(server: Server): boolean {
   const { alive, whyUnused } = server
   return !isPaused(server) && (alive === 'no' || whyUnused === 'missing' || whyUnused === 'weight 0')
@@ -101,6 +106,7 @@ export function findOnset(
   const id: string = identifyProblem(cause)
   const { before = -Infinity, first = ended } =
     occurrences.find(({ subject, after }) => subject === id && after === undefined) ?? {}
+  // The time since the latest change of state among the servers. The agent has measured it between `began` and `ended`.
   const ageMs: number = servers.reduce(
     (age, { seconds = Infinity }) => Math.min(age, seconds * 1000),
     Infinity,

@@ -65,6 +65,7 @@ function describeFault(fault: Fault, context: FaultContext): MergeCandidate {
     return answer === undefined ? [] : { problem, answer, servers: listBlamed(problem) }
   })
   const { from, until } = findOnset(fault, context)
+  // `hasCause`: its cause is neither a failed request nor client traffic, or one of its requests says more than a symptom.
   const isSymptom: boolean = cause.place === 'service' || cause.traffic !== undefined
   return {
     fault,
@@ -86,6 +87,7 @@ function findAnswer({ traffic, values, clients }: Problem): Symptom['answer'] | 
     const { kind, code } = traffic.impact.failure ?? {}
     return kind === 'timeout' ? 'none' : code
   }
+  // `reason` is the rule of the failed test request.
   if (hasTrait(values.reason, 'error answer')) return Number(values.status) || undefined
   return hasTrait(values.reason, 'no reply') || hasTrait(values.reason, 'no answer') ? 'none' : undefined
 }
@@ -116,7 +118,10 @@ function follows(candidate: MergeCandidate, leader: MergeCandidate): boolean {
   )
 }
 
-/** True if symptoms in `all` have the same response as this one, and the same servers, websites or services. */
+/**
+ * True if symptoms in `all` have the same response as this one, and the same servers. If it blames none, they must cover its
+ * services. They must cover its websites instead if the leader only concerns a part of a service (`isOfPart`), or blames servers.
+ */
 function isSymptomCovered(
   { answer, servers, problem }: Symptom,
   all: readonly Symptom[],
