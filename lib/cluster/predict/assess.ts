@@ -50,7 +50,8 @@ import { judgeStandbyData } from './replicas.ts'
 import { judgeCutConnections } from './services/broken-connections.ts'
 
 /**
- * Simulates events in VRRP and IPVS, and judges what clients get afterwards.
+ * Predicts what clients get after `events`. `question` names the prediction: each kind but `fail` is planned work.
+ * It simulates VRRP (`moves`: the owners of each VIP before and after), moves the virtual servers, and collects the concerns.
  * If chance decides which standby takes over, each possible winner is a variant. The concerns of all variants count.
  */
 export function assess(
@@ -63,6 +64,7 @@ export function assess(
   const variants = listVariants(moves).map(vips => {
     const services = moveServices(cluster.situation, { after, vips }, findLeaders(cluster))
     const ofReplicas = judgeStandbyData(vips, cluster)
+    // Recorded failovers of the same kind that have worked. They settle some doubts, and the result quotes them as `precedents`.
     const proven = listProvenFailovers(events, vips, cluster)
     const concerns = [
       ...judgeServicePaths(cluster, { events, after, vips, services, isPlanned }),
@@ -81,28 +83,31 @@ export function assess(
   const generalDoubts = listGeneralDoubts(cluster)
   const cutConnections = judgeCutConnections(moves, cluster, isPlanned)
   const cables = judgeCables(cluster, question, events, moves)
-  const own = [
+  const ofEvent = [
     ...variants.flatMap(({ concerns }) => concerns),
     ...cutConnections.concerns,
     ...cables.concerns,
   ]
+  // The result shows the services of the variant with the worst state.
   const { services = [] } = variants.toSorted(orderBy(each => severity(stateOf(each))))[0] ?? {}
-  // Without VRRP, a router chooses the next director, which may not know the open connections.
-  const isLeaving: boolean = events.some(({ kind }) => kind === 'dies' || kind === 'stops')
-  const isRerouted: boolean = isLeaving && moves.length === 0 && generalDoubts.length === 0
+  // No `moves` means no VRRP instance. A router then chooses the next director, which may not know the open connections.
+  const diesOrStops: boolean = events.some(({ kind }) => kind === 'dies' || kind === 'stops')
+  const isRerouted: boolean = diesOrStops && moves.length === 0 && generalDoubts.length === 0
   const hasOthers: boolean = cluster.situation.directors.length > 1
   const prediction = makePrediction(question, {
     outcome: isRerouted && hasOthers ? 'the other directors get its clients' : describeMoves(moves),
     // A general doubt means that the initial state may be wrong. The other concerns could then be false, so it replaces them.
-    concerns: generalDoubts.length > 0 ? generalDoubts : variants.length > 1 ? keepDistinct(own) : own,
+    concerns:
+      generalDoubts.length > 0 ? generalDoubts : variants.length > 1 ? keepDistinct(ofEvent) : ofEvent,
     precedents: variants.flatMap(({ proven }) => proven.map(({ text }) => text)),
     vips: moves,
     services,
+    // The number of connections that break. It is unknown if no host was queried (`isFilesOnly`), or if a router decides.
     broken: cluster.isFilesOnly || isRerouted ? undefined : countBroken([...services, cutConnections]),
     notes: [
       ...cutConnections.notes,
       ...(isRerouted ? ['its open connections may break'] : []),
-      ...(isPlanned && isLeaving ? describeDifferences(moves, cluster) : []),
+      ...(isPlanned && diesOrStops ? describeDifferences(moves, cluster) : []),
     ],
     unseen: [...variants.flatMap(({ unseen }) => unseen), ...cables.unseen, ...listGeneralGaps(cluster)],
   })
@@ -164,7 +169,10 @@ export function combinePredictions(main: Prediction, others: readonly Prediction
   }
 }
 
-/** Adds the loss of real servers that are directors too. A virtual server that has moved then loses them on its new director. */
+/**
+ * Adds to the prediction for a director the `losses` of the servers that run on it.
+ * Impacts on the same service and director become one. `translateKey` matches firewall marks that differ between directors.
+ */
 export function addServers(
   main: Prediction,
   losses: readonly Prediction[],
@@ -173,9 +181,9 @@ export function addServers(
   const services = new Map<string, PredictedServiceImpact>()
   for (const impact of [main, ...losses].flatMap(prediction => prediction.services)) {
     const director = findSimulated(situation, impact.director)
-    const place = `${impact.director} ${director && translateKey(impact.key, director, situation)} ${impact.pool}`
-    const earlier = services.get(place)
-    services.set(place, earlier === undefined ? impact : joinImpacts(earlier, impact))
+    const serviceOnDirector = `${impact.director} ${director && translateKey(impact.key, director, situation)} ${impact.pool}`
+    const earlier = services.get(serviceOnDirector)
+    services.set(serviceOnDirector, earlier === undefined ? impact : joinImpacts(earlier, impact))
   }
   return { ...combinePredictions(main, losses), services: [...services.values()] }
 }
@@ -196,11 +204,11 @@ export function judgeIdle(cluster: Cluster): Pick<StateAfterEvent, 'vips'> & Pic
 }
 
 /**
- * Adds the state of the directors to predictions about real servers.
- * A real server moves no VIP, but its clients need a director too.
+ * Adds the present concerns of the directors to predictions about real servers, whose clients need a director too.
+ * A general doubt, such as an unknown configuration, replaces all other concerns.
  */
 export function addDirectors(predictions: readonly Prediction[], cluster: Cluster): Prediction[] {
-  const { vips, concerns: present } = judgeIdle(cluster)
+  const { vips, concerns: ofDirectors } = judgeIdle(cluster)
   const doubts = listGeneralDoubts(cluster)
   const gaps = listGeneralGaps(cluster)
   return predictions.map(prediction => ({
@@ -210,7 +218,7 @@ export function addDirectors(predictions: readonly Prediction[], cluster: Cluste
       doubts.length > 0
         ? doubts
         : sortConcerns([
-            ...present.filter(one => !repeats(one, prediction)),
+            ...ofDirectors.filter(one => !repeats(one, prediction)),
             ...prediction.concerns,
             ...judgePresent(vips, cluster, prediction.question.host),
           ]),

@@ -48,6 +48,10 @@ export function findBrokenScript(cluster: Cluster, host: string, use: ScriptUse)
   return found.find(isCertain) ?? found[0]
 }
 
+/**
+ * True if a problem is about a faulty script, and concerns this use of it.
+ * `values.keywords`, `values.script` (its program) and the lists in `about` each narrow the problem, unless they are absent.
+ */
 function breaksScript({ rule, about, values }: Problem, use: ScriptUse): boolean {
   if (!hasTrait(rule, 'script cannot run') && !hasTrait(rule, 'script misleads')) return false
   return (
@@ -69,7 +73,10 @@ export function isCertain({ rule, about, values }: Problem): boolean {
   return !hasTrait(rule, 'script misleads')
 }
 
-/** Finds the reason why none of the health checks of a real server would notice its death. */
+/**
+ * Finds the problem because of which no health check of a real server would notice its death. undefined without health checks.
+ * It is a problem whose rule declares this effect, or else a broken script if all checks of the server are MISC_CHECKs.
+ */
 export function findBrokenCheck(
   cluster: Cluster,
   host: string,
@@ -77,20 +84,24 @@ export function findBrokenCheck(
   { address: server, real }: SimulatedServer,
 ): Problem | undefined {
   if (!real?.checkers.length) return undefined
-  const blind: Problem | undefined = listProblems(cluster, host).find(
+  const ofHealthCheck: Problem | undefined = listProblems(cluster, host).find(
     problem =>
       isListedInExplains(problem, { rule: 'failure-would-go-unnoticed' }) &&
       covers(problem.about.services, service) &&
       covers(problem.about.realServers, server),
   )
-  if (blind !== undefined || real.checkers.some(({ type }) => type !== 'MISC_CHECK')) return blind
+  if (ofHealthCheck !== undefined || real.checkers.some(({ type }) => type !== 'MISC_CHECK'))
+    return ofHealthCheck
   return findBrokenScript(cluster, host, { keyword: 'misc_path', service, server })
 }
 
 /** The parts of a real server or a sorry server that clients need. */
 const ofServer: ReadonlySet<ClusterComponent> = new Set(['host', 'program', 'delivery', 'tunnel', 'gateway'])
 
-/** Finds the problem that keeps a real server from serving a service. One without services and VIPs concerns all of them. */
+/**
+ * Finds the problem that keeps the real server at `address` from serving the service with the key `service`.
+ * `breaks` lists the components that fail. A problem concerns its `services`, or else those of its `vips`, or else all.
+ */
 export function findBrokenServer(cluster: Cluster, address: string, service: string): Problem | undefined {
   return listProblems(cluster, cluster.index.nameOf(address)).find(
     ({ place, state, values, services, vips, breaks = [] }) =>

@@ -24,8 +24,8 @@ interface Cable extends OwnSubnet {
 
 /**
  * Simulates the events again with the other end of each possible cable down too. Only for exactly two directors.
- * If a VIP then has no owner, that is a doubt in a network of two addresses, unless its failover is tested. Otherwise it is a
- * gap.
+ * If a VIP then loses its owner, the result has a gap (`unseen`), which does not change the verdict. It has a doubt instead if
+ * the subnet has only two addresses, unless the site file lists all these VIPs under failover-tested (`isVouched`).
  */
 export function judgeCables(
   cluster: Cluster,
@@ -38,6 +38,7 @@ export function judgeCables(
   const director: Director | undefined = cluster.findDirector(question.host)
   const [peer, third] = cluster.directors.filter(each => each !== director)
   if (director === undefined || peer === undefined || third !== undefined) return { concerns, unseen }
+  // A link goes down if its interface fails, or with its host. A reboot is simulated as a stop of keepalived.
   const losesLink = (device: string): boolean =>
     events.some(event =>
       event.kind === 'fails'
@@ -55,8 +56,8 @@ export function judgeCables(
     const action = fix(
       `If it is one, send the adverts through the interface of the VIP, and do not track ${device}`,
     )
-    const hasRoomForTwo: boolean = prefix >= (address.includes(':') ? 126 : 30)
-    if (!hasRoomForTwo || vips.every(cluster.isVouched)) {
+    const hasOnlyTwoAddresses: boolean = prefix >= (address.includes(':') ? 126 : 30)
+    if (!hasOnlyTwoAddresses || vips.every(cluster.isVouched)) {
       unseen.push(makeGap(`whether ${device} leads to a switch`, `with a direct cable, ${impact}`, action))
       continue
     }

@@ -77,7 +77,11 @@ export function explainDoubt({ director, kind, subject }: Doubt, cluster: Cluste
   }
 }
 
-/** Returns the concerns that leave every prediction for this cluster in doubt. */
+/**
+ * Returns the concerns that leave every prediction in doubt, because the simulation may start from a wrong state:
+ * a configuration is unknown, no agent reports its roles, a director may be missing, or a problem contradicts the simulation.
+ * If only copies of keepalived.conf were read (`isFilesOnly`), it returns at most the first serious problem of these files.
+ */
 export function listGeneralDoubts(cluster: Cluster): Concern[] {
   const { directors, problems, isFilesOnly } = cluster
   const doubt = (director: string, reason: ReasonId, because: string, actions: readonly Action[] = []) =>
@@ -93,9 +97,10 @@ export function listGeneralDoubts(cluster: Cluster): Concern[] {
         .map(fromProblem)
     )
   const doubts = directors.flatMap(({ name, description, copy, next, silence, isUp }) => {
+    // The director has not sent its configuration, and this host has no `copy`. That only matters if the director may be up.
     if (description === undefined && copy === undefined && isUp.or(true))
       return doubt(name, 'undescribed', describeSilence(name, silence), silence?.hint)
-    // `next` is only set if both the loaded and the edited configuration are known.
+    // `loaded: 'no'`: the files on disk are newer than the loaded ones. `next` is only set if both versions are known.
     if (description?.loaded !== 'no' || next !== undefined) return []
     const because = `keepalived on ${name} has not loaded its edited file, and the loaded one is unknown`
     return doubt(name, 'not loaded', because, [
@@ -119,9 +124,9 @@ export function listGeneralDoubts(cluster: Cluster): Concern[] {
     if (isAlone || (stranger !== undefined && directors.length === 1))
       doubts.push(doubt(host, 'alone', because, [addOthers]))
   }
-  // The variant `adverts` is a firewall that drops VRRP adverts.
-  const filters = directors.length > 2 ? problems.filter(({ variant }) => variant === 'adverts') : []
-  return [...doubts, ...[...problems.filter(contradictsRoles), ...filters].map(fromProblem)]
+  // The variant `adverts` is a fault that drops VRRP adverts. The simulation only covers lost adverts between two directors.
+  const lostAdverts = directors.length > 2 ? problems.filter(({ variant }) => variant === 'adverts') : []
+  return [...doubts, ...[...problems.filter(contradictsRoles), ...lostAdverts].map(fromProblem)]
 }
 
 export function describeSilence(host: string, silence: Director['silence']): string {
@@ -129,8 +134,8 @@ export function describeSilence(host: string, silence: Director['silence']): str
 }
 
 /**
- * True if a problem breaks what the simulation assumes: that one keepalived runs on a director, and that the VIPs follow its
- * roles.
+ * True if a problem breaks what the simulation assumes: that one keepalived runs on a director, and that VIPs follow its roles.
+ * `breaks` lists the components that fail: `keepalived` (its processes), or `sole owner` (a second director has the VIP).
  */
 export function contradictsRoles({ rule, place, state, breaks = [] }: Problem): boolean {
   const isSerious: boolean = state === 'CRITICAL' || (state === 'WARNING' && breaks.includes('keepalived'))

@@ -14,29 +14,33 @@ import { cannotPredict, describeUnknownVipOwner, unpredictable } from './sentenc
 import type { ServerOrHost } from './services/subjects.ts'
 
 /**
- * Predicts the events with `play`. If a failed script is known to stop keepalived (`stoppers`), its failure becomes a stop.
- * But that command may fail. So if the weight of the script would leave a VIP in place, the stop only counts with a proof.
+ * Predicts the events with `play`, and again if the failure of a script must be simulated as a stop of keepalived.
+ * That needs a script with a command that stops keepalived and moves the VIPs (`yes` in `stoppers`). The command may fail.
+ * So if the exit code alone would leave a VIP in place, the stop only counts with a proof for each such VIP.
  */
 export function playScripts(
   events: readonly Event[],
   cluster: Cluster,
   play: (events: readonly Event[]) => SimulatedPrediction,
 ): SimulatedPrediction {
-  const plain: SimulatedPrediction = play(events)
-  const actual: Event[] = events.map(event => {
+  const withoutStops: SimulatedPrediction = play(events)
+  const eventsWithStops: Event[] = events.map(event => {
     const script: DetailedTracker | undefined = findFailedScript(event, cluster)
     const { director } = event
     if (!script || cluster.findDirector(director)?.stoppers.get(script.name) !== 'yes') return event
-    const stayingVips: string[] = plain.concerns.flatMap(
+    const stayingVips: string[] = withoutStops.concerns.flatMap(
       each => (isAboutStayingVip(each, script) && each.about.vips) || [],
     )
     return stayingVips.every(vip => hasProvenMove(vip, director, script, cluster))
       ? { kind: 'stops', director, delay: { least: 0, most: script.interval ?? 1 } }
       : event
   })
-  const played: SimulatedPrediction = actual.every((event, at) => event === events[at]) ? plain : play(actual)
+  // An event that has not become a stop is still the same object.
+  const played: SimulatedPrediction = eventsWithStops.every((event, at) => event === events[at])
+    ? withoutStops
+    : play(eventsWithStops)
   return events.reduce(
-    (earlier, event, at) => qualifyScript(earlier, event, actual[at] !== event, cluster),
+    (earlier, event, at) => qualifyScript(earlier, event, eventsWithStops[at] !== event, cluster),
     played,
   )
 }
@@ -46,7 +50,10 @@ function isAboutStayingVip({ rule, about }: Concern, { name }: DetailedTracker):
   return rule === 'vip-would-stay' && about.trackers?.includes(name) === true
 }
 
-/** True if the user has tested the failover of this VIP, or a run has seen this script move it. */
+/**
+ * True if the site file lists the VIP or one of its services under failover-tested (`isVouched`), or if a run has recorded
+ * a failover by this script. A recorded failover with a `flaw`, such as its age, does not count.
+ */
 function hasProvenMove(vip: string, from: string, script: DetailedTracker, cluster: Cluster): boolean {
   const { services, directors, evidence, isVouched, findVip } = cluster
   const vips = new Set(
@@ -95,6 +102,7 @@ function qualifyScript(
         'it has such a command, so the prediction assumes that',
       ),
     }
+  // `stoppers` says whether the stop command of a script moves the VIPs. It has no entry if no such command is known.
   switch (cluster.findDirector(event.director)?.stoppers.get(name)) {
     case 'yes':
     case 'maybe':
@@ -135,7 +143,11 @@ function doubtStay(concern: Concern, script: string): Concern {
   }
 }
 
-/** Returns a doubt if the scripts of all directors name this server. Its loss may then take the VIPs from each of them. */
+/**
+ * Returns a doubt if a vrrp_script of each director may test this server. Its loss may then take the VIPs from all of them.
+ * `tested` are the addresses that the scripts name, and a script that the agent may not read may name any.
+ * A server that is a director itself gets no doubt.
+ */
 export function doubtScripts(
   { directors, settings, findDirector }: Cluster,
   server: ServerOrHost,

@@ -69,6 +69,7 @@ export function predictServerFailures(cluster: Cluster): Prediction[] {
   )
 }
 
+/** Lists what can still fail on a director: its host, and the trackers that do not fail already, unless keepalived is stopped. */
 function listFailures(director: SimulatedDirector): FailureEvent[] {
   const { name: host, keepalived, failing } = director
   if (keepalived === 'host down') return []
@@ -77,7 +78,10 @@ function listFailures(director: SimulatedDirector): FailureEvent[] {
   return [{ host }, ...trackers.map(tracker => ({ host, tracker }))]
 }
 
-/** Predicts what happens if all of these failures occur. */
+/**
+ * Predicts what happens if all of these failures occur. It turns them into events, and simulates those together with the
+ * `promotions`, in which a database chooses a new leader. Then it adds the loss of the servers that run on these directors.
+ */
 export function predictFailure(
   cluster: Cluster,
   failures: readonly [FailureEvent, ...FailureEvent[]],
@@ -97,17 +101,20 @@ export function predictFailure(
     assess(cluster, { kind: 'fail', ...failures[0] }, [...some, ...promotions]),
   )
   const condition = joinWords(failures.map(failure => describeQuestion({ kind: 'fail', ...failure })))
-  const dead = failures.flatMap(({ host, tracker }) => (tracker === undefined ? host : []))
+  const deadHosts = failures.flatMap(({ host, tracker }) => (tracker === undefined ? host : []))
   const clusterAfter = { ...cluster, situation: after }
-  const lost = uniq([...dead, ...failures.flatMap(each => (isCutOff(each, clusterAfter) ? each.host : []))])
+  const unreachableHosts = uniq([
+    ...deadHosts,
+    ...failures.flatMap(each => (isCutOff(each, clusterAfter) ? each.host : [])),
+  ])
   const concerns = sortConcerns([
     ...prediction.concerns,
     ...unnoticed,
     ...failures.flatMap(failure => judgeLostLink(failure, clusterAfter)),
-    ...lost.flatMap(each => judgeUnknownPools(clusterAfter, each)),
-    ...dead.flatMap(each => adviseTracking(each, cluster)),
+    ...unreachableHosts.flatMap(each => judgeUnknownPools(clusterAfter, each)),
+    ...deadHosts.flatMap(each => adviseTracking(each, cluster)),
   ])
-  const servers = lost.flatMap(each => findUsedServer(each, clusterAfter) ?? [])
+  const servers = unreachableHosts.flatMap(each => findUsedServer(each, clusterAfter) ?? [])
   return addServers(
     { ...prediction, condition, concerns, outcome: prediction.outcome + describePromotions(promotions) },
     servers.map(server => predictServerFailure(clusterAfter, server)),
@@ -115,14 +122,17 @@ export function predictFailure(
   )
 }
 
-/** True if a director loses its only interface, and with it the servers that run on it. */
+/** True if a director loses its only interface, and so the servers on it. One own IPv4 address counts as one interface. */
 function isCutOff({ host, tracker }: FailureEvent, { findDirector }: Cluster): boolean {
   const addresses: readonly string[] = findDirector(host)?.description?.addresses ?? []
   const own: string[] = addresses.filter(address => familyOf(address) === 4 && !isLoopbackAddress(address))
   return tracker?.kind === 'interface' && own.length === 1
 }
 
-/** Returns doubts about the servers on a director that loses one of several interfaces: it is unknown which one they use. */
+/**
+ * Returns doubts about the servers on a director that loses one of several interfaces: it is unknown which one they use.
+ * Each CRITICAL or UNKNOWN concern about the loss of these servers becomes such a doubt.
+ */
 function judgeLostLink(failure: FailureEvent, clusterAfter: Cluster): Concern[] {
   const { host, tracker } = failure
   const subject = tracker?.kind === 'interface' ? findUsedServer(host, clusterAfter) : undefined
@@ -146,26 +156,28 @@ function judgeLostLink(failure: FailureEvent, clusterAfter: Cluster): Concern[] 
 function judgeUnnoticed({ host, tracker }: FailureEvent, cluster: Cluster): Concern | [] {
   const instances = cluster.findDirector(host)?.instances.or([]) ?? []
   const selfFinding = listSelfFinding(host, cluster)
-  const users = instances.flatMap(({ name, held, standing }) => {
-    const own = standing?.trackers.filter(({ kind }) => kind !== 'interface') ?? []
+  // `held` are the VIPs that an instance has. `standing` has its trackers, each with the state that the agent has reported.
+  const blindInstances = instances.flatMap(({ name, held, standing }) => {
+    const trackersWithoutInterfaces = standing?.trackers.filter(({ kind }) => kind !== 'interface') ?? []
     // Another tracker may notice what a script that finds itself misses.
-    const found = own.find(
+    const found = trackersWithoutInterfaces.find(
       each =>
         each.name === tracker?.name &&
-        (each.state === 'not run' || (own.length === 1 && selfFinding.has(each.program))),
+        (each.state === 'not run' ||
+          (trackersWithoutInterfaces.length === 1 && selfFinding.has(each.program))),
     )
     return found === undefined || held.length === 0 ? [] : { name, held, found }
   })
-  if (users[0] === undefined) return judgeBrokenTracker({ host, tracker }, cluster)
-  const { name: instance, found } = users[0]
-  const vips = users.flatMap(({ held }) => held)
+  if (blindInstances[0] === undefined) return judgeBrokenTracker({ host, tracker }, cluster)
+  const { name: instance, found } = blindInstances[0]
+  const vips = blindInstances.flatMap(({ held }) => held)
   const kind = found.state === 'not run' ? 'not-run' : 'finds-itself'
   const [because, action] = explainStay({ kind, trackers: [found] }, { instance, vips, trackers: [] })
   return {
     ...describeUnnoticed(vips),
     because,
     actions: [elsewhere(action)],
-    about: { host, vips, instances: namesOf(users), trackers: [found.name] },
+    about: { host, vips, instances: namesOf(blindInstances), trackers: [found.name] },
     values: { reason: kind === 'not-run' ? 'not run' : 'finds itself' },
   }
 }
@@ -203,11 +215,12 @@ function judgeBrokenTracker({ host, tracker }: FailureEvent, cluster: Cluster): 
 }
 
 /**
- * Advises a tracker if no VIP would move when only the program behind a service dies.
- * That is more common than the death of a host. A known program has a prediction of its own.
+ * Advises a tracker if no VIP would move when only the program behind a service dies, which is more common than a dead host.
+ * A program that the agent has identified is skipped, because predictUntracked() covers it.
  */
 function adviseTracking(host: string, cluster: Cluster): Concern | [] {
   const director = findSimulated(cluster.situation, host)
+  // The MASTER instances without a sync group that track only interfaces or BFD. `candidate` has their election settings.
   const untracked = (director?.model.instances ?? []).filter(
     ({ name, candidate }) =>
       director?.instances[name]?.role === 'MASTER' &&

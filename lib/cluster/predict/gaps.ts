@@ -15,7 +15,7 @@ import { hasTrait } from '#rules/rule-index.ts'
 import { findCause, fitToHost, makeGap } from './sentences.ts'
 
 /** Caches the gaps, because each simulated failure needs them. */
-const known = new WeakMap<Cluster['problems'], readonly Gap[]>()
+const knownGaps = new WeakMap<Cluster['problems'], readonly Gap[]>()
 
 /** Lists the gaps that all predictions for this cluster share. `isFilesOnly`: only copies of keepalived.conf were read. */
 export function listGeneralGaps(cluster: Cluster): readonly Gap[] {
@@ -25,7 +25,7 @@ export function listGeneralGaps(cluster: Cluster): readonly Gap[] {
     const reason = `the prediction assumes ${newestVersion}, unless you use --keepalived-version VERSION`
     return isAssumed ? [hosts, makeGap('other versions of keepalived', reason)] : [hosts]
   }
-  return known.getOrInsertComputed(cluster.problems, () => [...findGaps(cluster)])
+  return knownGaps.getOrInsertComputed(cluster.problems, () => [...findGaps(cluster)])
 }
 
 function* findGaps(cluster: Cluster): Generator<Gap> {
@@ -53,10 +53,11 @@ function* findGaps(cluster: Cluster): Generator<Gap> {
 }
 
 /**
- * Lists the checks and logs that have failed, one gap for each kind.
- * A prediction knows the present impact only from those that have worked.
+ * Returns at most two gaps: for the hosts with an UNKNOWN result, and for the sources that may hide failed client requests.
+ * A prediction knows the present impact only from the sources that have worked.
  */
 function* listLostSources(cluster: Cluster): Generator<Gap> {
+  // Skips the problems without a host, those of a director with instances (see listUnread()), and those of the monitoring itself.
   const unknown: Problem[] = cluster.problems.filter(
     ({ host, state, rule }) =>
       state === 'UNKNOWN' &&
@@ -102,6 +103,7 @@ function listUnread(director: string, cluster: Cluster): Gap[] {
       actions: problem.actions,
     }))
   // The gaps of check_ipvs_drift do not count: what the table does not show, a prediction takes from keepalived.conf.
+  // Nor does a gap about the state directory of the checks.
   const unchecked = cluster.gaps.filter(
     ({ host, check, kind }) =>
       host === director && check !== 'check_ipvs_drift' && kind !== stateDirectoryGap.kind,

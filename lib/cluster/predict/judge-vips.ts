@@ -62,6 +62,10 @@ export function judgeVips(moves: readonly Move[], cluster: Cluster): Concern[] {
   })
 }
 
+/**
+ * Returns the first concern that applies to the VIPs of one instance: an unknown result, no owner, several owners,
+ * an owner whose tracker has failed, a long overlap of two owners, the end of a split brain, or a slow failover.
+ */
 function findSharedVipConcern(move: Move, cluster: Cluster): SharedVipConcern | undefined {
   const { doubt, after, isRestless: keepsMoving, shared } = move
   if (doubt !== undefined)
@@ -76,7 +80,7 @@ function findSharedVipConcern(move: Move, cluster: Cluster): SharedVipConcern | 
     rule: 'vip-would-split',
     state,
     describe,
-    ...explain(move, cluster),
+    ...explainNoTakeover(move, cluster),
   })
   const vipOwners = joinWords(after)
   if (keepsMoving)
@@ -104,14 +108,16 @@ function judgeEndOfSplit(
   cluster: Cluster,
 ): SharedVipConcern | undefined {
   const others: string[] = before.filter(each => each !== holder)
+  // A split brain ends if the remaining owner had the VIPs before, and another director had them too.
   if (vips.length === 0 || others.length === 0 || others.length === before.length) return undefined
   const { instances = [] } = findSimulated(cluster.situation, holder)?.model ?? {}
-  const own = findNamed(instances, instance)
+  const instanceOfOwner = findNamed(instances, instance)
   const deviceOf = (vip: string) =>
-    own?.vips.find(({ address }) => address === vip)?.device ?? own?.interface?.value
+    instanceOfOwner?.vips.find(({ address }) => address === vip)?.device ?? instanceOfOwner?.interface?.value
   const commands = [...Map.groupBy(vips, deviceOf)].map(([device, same]) =>
     repeatFor(same, vip => `arping -A -c 3 -I ${quoteWord(device)} ${vip}`),
   )
+  // arping needs an interface, and only announces IPv4 addresses.
   const announce = vips.some(vip => deviceOf(vip) === undefined || familyOf(vip) === 6)
     ? fitToHost(cluster, holder, fix(`Afterwards, restart keepalived on ${holder}`, daemon.restart))
     : elsewhere(fix(`Afterwards, announce each VIP on ${holder}`, joinCommands(commands)))
@@ -124,8 +130,11 @@ function judgeEndOfSplit(
   }
 }
 
-/** Explains why no other director takes over. Having a single director counts as a decision, not as a fault. */
-function explain(
+/**
+ * Explains why no other director takes over: by an obstacle that the simulation has found, or else by the lack of directors.
+ * Having a single director counts as a decision (`isByDesign`), not as a fault.
+ */
+function explainNoTakeover(
   move: Move,
   cluster: Cluster,
 ): Partial<DoubtExplanation> & Pick<SharedVipConcern, 'isByDesign' | 'values'> {
@@ -147,7 +156,7 @@ function explain(
   }
 }
 
-/** The obstacles that are reported last, in this order. An absent director says least about a mistake. */
+/** The obstacles that are chosen last, in this order: any other has the index -1. An absent director says the least. */
 const lastResorts: readonly FailoverObstacle['kind'][] = ['FAULT', 'stopped', 'no such instance', 'host down']
 
 function chooseObstacle({ obstacles }: Move, { situation }: Cluster): FailoverObstacle | undefined {
@@ -178,33 +187,34 @@ function judgeVacancy(move: Move, cluster: Cluster): SharedVipConcern {
     rule: 'vip-would-vanish',
     state: 'CRITICAL',
     describe: names => `${start} ${joinWords(names, 3)}, and clients get no answer`,
-    ...explain(move, cluster),
+    ...explainNoTakeover(move, cluster),
   }
 }
 
 /**
- * Reports a VIP that ends on a director whose tracker has failed. That is OK if the user has declared its weight a preference.
+ * Reports a VIP that ends on a director whose tracker has failed. `move.failed` lists the failed trackers of all directors.
+ * That is OK if the user has declared each of them a preference: its weight only says which director is preferred.
  */
 function judgeStay(move: Move, cluster: Cluster): SharedVipConcern | undefined {
-  const own = move.failed.filter(({ director }) => move.after.includes(director))
-  if (own.length === 0) return undefined
-  const last = own.findLast(({ tracker }) => !cluster.preferences.includes(tracker.name))
-  const place = own.length < move.failed.length ? `on ${move.after[0]}` : 'there'
+  const failedOnOwner = move.failed.filter(({ director }) => move.after.includes(director))
+  if (failedOnOwner.length === 0) return undefined
+  const lastRealFailure = failedOnOwner.findLast(({ tracker }) => !cluster.preferences.includes(tracker.name))
+  const place = failedOnOwner.length < move.failed.length ? `on ${move.after[0]}` : 'there'
   const describeStay = (names: readonly string[]) =>
     hasMoved(move)
       ? `${withVerb(names, 'moves', 'move', 3)} to ${move.after[0]}`
       : `${withVerb(names, 'stays', 'stay', 3)} ${place}`
-  if (last === undefined) {
-    const names = own.map(({ tracker }) => tracker.name)
+  if (lastRealFailure === undefined) {
+    const names = failedOnOwner.map(({ tracker }) => tracker.name)
     const because = `you have declared ${joinWords(names)} as ${plural(names.length, 'a preference', 'preferences')}`
     return { rule: 'weight-is-preference', state: 'OK', describe: describeStay, because }
   }
-  const reason = explain(move, cluster)
-  const { kind, name } = last.tracker
+  const reason = explainNoTakeover(move, cluster)
+  const { kind, name } = lastRealFailure.tracker
   const declare = `If the weight is only a preference, add ${name} to preferences: in the site file, or use --preference`
-  const { instances = [] } = findSimulated(cluster.situation, last.director)?.model ?? {}
+  const { instances = [] } = findSimulated(cluster.situation, lastRealFailure.director)?.model ?? {}
   const { trackers = [] } = findNamed(instances, move.instance)?.candidate ?? {}
-  // The only tracker of an instance is hardly a mere preference.
+  // The weight is too small to move the VIP, and a fix exists. The only tracker of an instance is hardly a mere preference.
   const mayBePreference =
     reason.values?.reason === 'weight' &&
     reason.actions?.[0]?.kind === 'fix' &&
@@ -218,6 +228,7 @@ function judgeStay(move: Move, cluster: Cluster): SharedVipConcern | undefined {
   }
 }
 
+/** Reports a failover that takes too long. If only trackers that are declared as preferences fail, clients have no outage. */
 function judgeOutageTime(move: Move, cluster: Cluster): SharedVipConcern | undefined {
   const { most: max = 0 } = findOutageSeconds(move) ?? {}
   const isPreferred =

@@ -20,25 +20,27 @@ function fails({ failing }: SimulatedDirector, script: string): boolean {
 }
 
 /**
- * Returns the events in which the database promotes a standby, because `events` end the only leader.
- * A leader script is a tracked script that only succeeds on the leader. Its followers are the instances that track it.
+ * Returns the events in which the database promotes a standby, because `events` end each leader.
+ * `leaderships` are the declared leader scripts: tracked scripts that only succeed on the leader. So a promotion is the event
+ * that this script recovers, on the first director that is left. `listFollowers` returns the VRRP instances that track it.
  */
 export function listPromotions({ leaderships, situation }: Cluster, events: readonly Event[]): Event[] {
   return leaderships.flatMap(({ script }): Event | [] => {
-    const members = situation.directors.filter(
+    const databaseHosts = situation.directors.filter(
       ({ keepalived, model }) => keepalived === 'running' && listFollowers(model, script).length > 0,
     )
+    // A director is lost if it dies, if the script fails there, or if the interface of an instance that tracks the script fails.
     const isLost = ({ name, model }: SimulatedDirector): boolean =>
       events.some(event => {
         if (event.director !== name || event.kind !== 'fails')
           return event.director === name && event.kind === 'dies'
-        const own = listFollowers(model, script).map(follower => follower.interface?.value)
-        return (event.tracker.kind === 'interface' ? own : [script]).includes(event.tracker.name)
+        const interfaces = listFollowers(model, script).map(follower => follower.interface?.value)
+        return (event.tracker.kind === 'interface' ? interfaces : [script]).includes(event.tracker.name)
       })
-    const leaders = members.filter(member => !fails(member, script))
-    const next = members.find(member => !isLost(member))
-    if (next === undefined || leaders.length === 0 || !leaders.every(isLost)) return []
-    return { kind: 'recovers', director: next.name, tracker: { kind: 'script', name: script } }
+    const leaders = databaseHosts.filter(member => !fails(member, script))
+    const successor = databaseHosts.find(member => !isLost(member))
+    if (successor === undefined || leaders.length === 0 || !leaders.every(isLost)) return []
+    return { kind: 'recovers', director: successor.name, tracker: { kind: 'script', name: script } }
   })
 }
 
@@ -80,12 +82,15 @@ export function judgeLeaders(
   return leaderships.flatMap(({ script }) =>
     after.directors.flatMap((director): Concern | [] => {
       const { name: host, model } = director
-      const own = listFollowers(model, script).flatMap(follower => [
+      const instancesAndVips = listFollowers(model, script).flatMap(follower => [
         follower.name,
         ...addressesOf(follower.vips),
       ])
       const arrived = moves.filter(
-        move => hasMoved(move) && move.after.includes(host) && own.includes(move.vips[0] ?? move.instance),
+        move =>
+          hasMoved(move) &&
+          move.after.includes(host) &&
+          instancesAndVips.includes(move.vips[0] ?? move.instance),
       )
       if (arrived.length === 0 || !fails(director, script)) return []
       return {

@@ -26,7 +26,10 @@ export interface Move extends VipFailoverResult {
   readonly failed: readonly { readonly director: string; readonly tracker: TrackerRef }[]
 }
 
-/** Simulates the events one after the other. Only the first and the last state count, and the times add up. */
+/**
+ * Simulates the events one after the other. Returns the last state, and one move for each group of VIPs that move together.
+ * A move has the owners `before` the first event and `after` the last one, and the times of all events add up.
+ */
 export function simulateEvents(
   cluster: Cluster,
   events: readonly Event[],
@@ -35,16 +38,18 @@ export function simulateEvents(
   let moves: readonly Move[] = []
   for (const event of events) {
     const simulated = simulateEvent(after, event)
-    const earlier = indexCourses(moves)
+    const earlierMoves = indexCourses(moves)
     after = simulated.after
     moves = simulated.vips.map(result => {
       // A script that stops keepalived does so after a delay. That adds to the time without a VIP owner (`vacant`).
       const delay: SecondsRange | undefined =
         event.kind === 'stops' && hasMoved(result) ? event.delay : undefined
       const delayed: VipFailoverResult = delay ? { ...result, vacant: add(result.vacant, delay) } : result
+      // `isTracked`: the instance of these VIPs tracks what has failed.
       const failed = event.kind === 'fails' && delayed.isTracked ? [event] : []
-      const [first] = earlier.size === 0 ? [] : listKeys(delayed).flatMap(key => earlier.get(key) ?? [])
-      return first === undefined ? { ...delayed, failed } : join(first, { ...delayed, failed })
+      const [earlierMove] =
+        earlierMoves.size === 0 ? [] : listKeys(delayed).flatMap(key => earlierMoves.get(key) ?? [])
+      return earlierMove === undefined ? { ...delayed, failed } : join(earlierMove, { ...delayed, failed })
     })
   }
   return { after, vips: explainUnchanged(moves, cluster).map(move => addFloating(move, cluster)) }
@@ -93,6 +98,10 @@ export function listKeys({ vips, instance }: VipFailoverResult): readonly string
   return vips.length > 0 ? vips : [`instance ${instance}`]
 }
 
+/**
+ * Joins two successive moves of the same VIPs. The times are: until the owners are final (`settled`), without an owner
+ * (`vacant`), and with several (`shared`). The first `obstacles` to a takeover stay if the second has none and moves nothing.
+ */
 function join(first: Move, second: Move): Move {
   return {
     ...second,
@@ -126,7 +135,10 @@ function findFollowers({ vips, situation }: Cluster): ReadonlyMap<string | undef
   )
 }
 
-/** Returns the standbys of which exactly one takes over, if only chance or their addresses decide between them. */
+/**
+ * Returns the standbys of which exactly one takes over, if only chance or their addresses decide between them.
+ * `outcomes` are the possible lists of owners. In a tie, each list is one director that did not have the VIPs before.
+ */
 export function listRivals({ doubt, before }: VipFailoverResult): readonly string[] | undefined {
   const { kind, outcomes = [] } = doubt ?? {}
   const isTie =
@@ -138,7 +150,7 @@ export function listRivals({ doubt, before }: VipFailoverResult): readonly strin
   return isTie ? uniq(outcomes.flat()).toSorted() : undefined
 }
 
-/** Returns one list of moves for each standby that may win a tie. */
+/** Returns one list of moves for each standby that may win a tie. A tie in which it takes no part goes to its first rival. */
 export function listVariants(moves: readonly Move[]): (readonly Move[])[] {
   const winners = new Set(moves.flatMap(move => listRivals(move) ?? []))
   if (winners.size === 0) return [moves]

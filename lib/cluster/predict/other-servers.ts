@@ -28,8 +28,8 @@ export function listOtherServices({ services }: Cluster, { addresses }: ServerOr
 }
 
 /**
- * Judges whether a dead server still gets clients.
- * A rules file rarely comes with a program that removes servers, so the prediction assumes none.
+ * Judges whether a dead server still gets clients. It is CRITICAL if a director with clients (`isActive`) gives the server a
+ * weight in a virtual server of a rules file: the prediction assumes that no program removes it. Otherwise it is a doubt.
  */
 export function judgeRemoval(
   cluster: Cluster,

@@ -35,23 +35,28 @@ export function predictStop(cluster: Cluster, host: string): Prediction {
   }
 }
 
-/** Predicts a reboot of a director. `restored` is what its agent has found out about its next boot. */
+/**
+ * Predicts a reboot of a director: the stop of keepalived, what the boot does not restore, and the start of keepalived.
+ * `restored` is what its agent has found out about its next boot.
+ */
 export function predictReboot(cluster: Cluster, host: string, restored: RebootOutcome): Prediction {
   const [down, up, undo] = stopAndStart(cluster, { kind: 'reboot', host })
-  const returned = addReturn(down, restored)
+  const withBootLosses = addReturn(down, restored)
   const concerns = [...up.concerns, ...judgeSchedulers(cluster, host)]
-  const whole = restored.startsKeepalived ? addStart(returned, down, { ...up, concerns }) : returned
+  const withStart = restored.startsKeepalived
+    ? addStart(withBootLosses, down, { ...up, concerns })
+    : withBootLosses
   const last = fix('Reboot it. Afterwards, check the cluster', 'lvs-checks status')
-  return { ...whole, steps: [...listSteps(cluster, down, last, whole), ...undo] }
+  return { ...withStart, steps: [...listSteps(cluster, down, last, withStart), ...undo] }
 }
 
 /** Adds the start of keepalived after the boot (`up`), without the concerns that its stop (`down`) already has. */
 function addStart(prediction: Prediction, down: Prediction, up: Prediction): Prediction {
   const later = (text: string) => `after the boot, ${text}`
   const keyOf = ({ rule, state, about, values }: Concern) => JSON.stringify([rule, state, about, values])
-  const known = new Set(down.concerns.map(keyOf))
+  const keysOfStop = new Set(down.concerns.map(keyOf))
   const concerns = up.concerns.flatMap(concern =>
-    known.has(keyOf(concern)) ? [] : { ...concern, text: later(concern.text) },
+    keysOfStop.has(keyOf(concern)) ? [] : { ...concern, text: later(concern.text) },
   )
   const hasReturn = up.vips.some(hasMoved)
   const both = combinePredictions(prediction, [{ ...up, concerns, outcome: later(up.outcome), services: [] }])
@@ -80,28 +85,31 @@ function stopAndStart(
   question: WhatIfQuestion,
 ): [down: Prediction, up: Prediction, undo: WorkStep[]] {
   const { host } = question
-  const { after, ...own } = assess(cluster, question, [{ kind: 'stops', director: host }])
+  const { after, ...ofStop } = assess(cluster, question, [{ kind: 'stops', director: host }])
   const stopped = { ...cluster, situation: after }
+  // If exactly one director keeps running, a note names it.
   const [only, other] = after.directors.filter(({ keepalived }) => keepalived === 'running')
   const alone: string = only?.model.instances.length === 0 ? 'is the only director' : 'has no standby'
-  const notes = [...own.notes, ...(only && !other ? [`${only.name} ${alone} meanwhile`] : [])]
+  const notes = [...ofStop.notes, ...(only && !other ? [`${only.name} ${alone} meanwhile`] : [])]
   const concerns = sortConcerns([
-    ...own.concerns,
-    ...judgeOtherWork(own, cluster),
+    ...ofStop.concerns,
+    ...judgeOtherWork(ofStop, cluster),
     ...judgeUnknownPools(stopped, host),
   ])
   const server = findUsedServer(host, stopped)
-  const lost: Prediction[] = server === undefined ? [] : [predictServerStop(stopped, server)]
+  const ofServers: Prediction[] = server === undefined ? [] : [predictServerStop(stopped, server)]
   const progress = server && findDrainProgress(stopped, server)
+  // The second argument says that the IPVS tables are known.
   const steps = progress && listDrainSteps(progress, !cluster.isFilesOnly)
   return [
-    { ...addServers({ ...own, notes, concerns }, lost, cluster), steps },
+    { ...addServers({ ...ofStop, notes, concerns }, ofServers, cluster), steps },
+    // `next` is the model of the edited files, if keepalived has not loaded them.
     assessStart(stopped, question, cluster.findDirector(host)?.next),
     progress === undefined ? [] : listReturnSteps(progress),
   ]
 }
 
-/** Returns the step to schedule a downtime. Only the monitoring system knows its downtimes, so no later step waits for this one. */
+/** Returns the step to schedule a downtime. Only the monitoring system knows its downtimes, so no later step waits for it. */
 export function scheduleDowntime(hosts: readonly string[], { planned }: Cluster): WorkStep {
   const names: string = `the ${plural(hosts.length, 'host', 'hosts')} ${joinWords(hosts)}`
   const action = elsewhere(fix(`Schedule a downtime for ${names} in your monitoring system`))
@@ -128,8 +136,9 @@ export function judgeOtherWork({ question, vips }: Prediction, { planned }: Clus
 }
 
 /**
- * Lists the steps of planned work on a director. `last` is the work itself.
- * `whole` is the prediction including the return of the director: no step may begin the work unless that verdict allows it.
+ * Lists the steps of planned work on a director: check the standby, stop keepalived, drain its servers, and the work (`last`).
+ * `down` predicts the stop, and `whole` includes the return. `isAllowed` is true for the verdicts OK and WARNING.
+ * No step may begin the work unless `whole` is allowed.
  */
 function listSteps(cluster: Cluster, down: Prediction, last: Action, whole: Prediction = down): WorkStep[] {
   const { host } = down.question
@@ -140,6 +149,7 @@ function listSteps(cluster: Cluster, down: Prediction, last: Action, whole: Pred
   const [isReplaced, isReady] = [isAllowed(down), isAllowed(whole)]
   const check = elsewhere(inspect('Make sure that another director can serve all clients'))
   const checkReturn = elsewhere(inspect(`Make sure that ${host} comes back as it is`))
+  // The steps that drain the servers on this director wait until keepalived has stopped and the work may begin.
   const drain: readonly WorkStep[] = (down.steps ?? []).map(step =>
     (isStopped && isReady) || step.status === 'done' ? step : { ...step, status: 'later' },
   )

@@ -1,6 +1,8 @@
 /**
- * Judges whether the problems that already affect clients last after a simulated event.
- * The verdict "safe" would be false if they do.
+ * Judges whether the problems that already affect clients last after a simulated event. "Safe" would be false if they do.
+ * The `place` of a problem is where it was found. `service` means that connections through a VIP have shown it.
+ * `clients` is its impact, such as `all fail`. `breaks` lists the components that fail because of it, and `shows` is the
+ * component of which it is only a symptom. `services`, `vips` and `servers` are undefined if it names none.
  */
 
 import { keysOf, orderBy } from '@lvs/host/data'
@@ -19,15 +21,16 @@ import { findCause, unpredictable } from './sentences.ts'
 type ProblemOutcome = 'cured' | 'lasts' | 'unknown'
 
 /** Caches the result of `listClientProblems`, because each simulated failure needs it. */
-const known = new WeakMap<Cluster['problems'], readonly Problem[]>()
+const knownClientProblems = new WeakMap<Cluster['problems'], readonly Problem[]>()
 /** Caches a judge for each list of moves. The failures of all real servers have the same moves. */
 const judgesAfter = new WeakMap<readonly Move[], Map<readonly Problem[], Judge>>()
 
+/** Returns the concerns about the problems that last. `leaving` names the real server that the event takes out, if any. */
 type Judge = (leaving: string | undefined) => readonly Concern[]
 
 /** Returns the problems that affect clients at present. Those that a connection has shown come first. */
 export function listClientProblems({ problems, faults }: Cluster): readonly Problem[] {
-  return known.getOrInsertComputed(problems, () => {
+  return knownClientProblems.getOrInsertComputed(problems, () => {
     const affectingClients = new Set(
       faults.flatMap(({ hurting: affecting, impacts }) => [
         ...affecting,
@@ -74,16 +77,19 @@ function makeJudge(affecting: readonly Problem[], moves: readonly Move[], cluste
   }
 }
 
-/** Returns one concern for the problems that last, or else a doubt for those whose outcome is unknown. */
+/**
+ * Returns one concern for the problems that last, or else a doubt for those whose outcome is unknown.
+ * `isPresent` tells the callers that the event has not caused this concern.
+ */
 function describeRest(lasts: readonly Problem[], unknown: readonly Problem[], cluster: Cluster): Concern[] {
   const [first] = [...lasts, ...unknown]
   if (first === undefined) return []
-  // A proxy without a back end still accepts connections, so no request may have failed.
-  const shown = (lasts.length > 0 ? lasts : unknown).filter(
+  // The problems that name failing services. A proxy without a backend counts: it accepts connections, so no request may fail.
+  const ofFailingServices = (lasts.length > 0 ? lasts : unknown).filter(
     ({ place, rule, clients }) =>
       place === 'service' || (hasTrait(rule, 'of backend') && clients === 'all fail'),
   )
-  const services = uniq(shown.flatMap(problem => [...(problem.services ?? [])]))
+  const services = uniq(ofFailingServices.flatMap(problem => [...(problem.services ?? [])]))
   const { websites = [], pools = [] } = joinAbout(lasts.map(({ about }) => about))
   const names =
     websites.length + pools.length === 0
@@ -107,7 +113,10 @@ function describeRest(lasts: readonly Problem[], unknown: readonly Problem[], cl
   return [{ rule: 'service-would-fail', state, text, ...common }]
 }
 
-/** True if failed requests show a problem. A setting, or clients that no longer come, only suggest an outage. */
+/**
+ * True if failed requests show a problem, and no evidence contradicts it (`isDoubted`). A setting only suggests an outage.
+ * So does a problem of real traffic that has no requests (`traffic`) to show, such as clients that no longer come.
+ */
 function isShownByRequests(problem: Problem): boolean {
   const { rule, isDoubted, traffic } = problem
   return (
@@ -117,63 +126,69 @@ function isShownByRequests(problem: Problem): boolean {
   )
 }
 
-/** Returns the one real server behind a problem. When it is gone, health checks keep clients away from it. */
+/** Returns the one real server behind a problem, or undefined. When it is gone, health checks keep clients away from it. */
 function findCulprit(problem: Problem, cluster: Cluster): string | undefined {
   const { place, servers, clients } = problem
-  // A proxy has done what it can about a dead server, so nothing gets better if that is gone.
+  // The loss of a server does not end the outage of a whole service. And a proxy has done what it can about a dead backend.
   if ((place === 'service' && clients === 'all fail') || hasTrait(problem.rule, 'of backend'))
     return undefined
   const reasons = place === 'service' && servers === undefined ? listRelated(problem, cluster) : [problem]
+  // A reason without servers adds undefined, so that no server counts as the only culprit.
   const names = new Set(reasons.flatMap(reason => [...(reason.servers ?? [undefined])]))
   return names.size === 1 ? [...names][0] : undefined
 }
 
 /**
- * Decides whether a problem ends, for the worst of its VIPs. `next` maps each VIP to its owners after the event.
- * `holders` are the present owners, and `shows` is the component of which the problem is only a symptom.
+ * Decides whether a problem ends, for the worst of its VIPs. For each VIP, the first condition that applies decides.
+ * `holders` are its present owners, and `isCertain` says that each director has reported whether it has the VIP.
  */
 function findProblemOutcome(
   problem: Problem,
-  next: ReadonlyMap<string, readonly string[]>,
+  ownersAfter: ReadonlyMap<string, readonly string[]>,
   cluster: Cluster,
 ): ProblemOutcome {
   const { rule, place, host, shows, services, servers, values } = problem
   const vips = problem.vips?.size ? [...problem.vips].map(cluster.findVip) : cluster.vips
   // Evidence contradicts a doubted problem. The same one on the standby is dismissed, so only `weighed` still has it.
-  const others: readonly Problem[] = problem.isDoubted ? cluster.weighed : cluster.problems
+  const comparable: readonly Problem[] = problem.isDoubted ? cluster.weighed : cluster.problems
   const outcomes = vips.map(({ address, holders, isCertain }): ProblemOutcome => {
-    const after = next.get(address)
+    const after = ownersAfter.get(address)
     // The next director sends clients to the same server.
     if (hasTrait(rule, 'caused by server')) return 'lasts'
+    // The simulation does not move this VIP, or the faulty director has it afterwards.
     if (after === undefined || (place === 'director' && after.includes(host))) return 'lasts'
     // `setBy` names what limits the MTU. The next director has the same tunnels, but it may have other routes and links.
     if (values.setBy !== undefined) return values.setBy === 'tunnel' ? 'lasts' : 'unknown'
-    const [holder, second] = after
-    const isSameThere = (each: Problem) =>
-      each.host === holder &&
+    const [newOwner, secondOwner] = after
+    // The new owner has the same problem for one of the same services. A summarizing problem names that rule in `values.reason`.
+    const isSameOnNewOwner = (each: Problem) =>
+      each.host === newOwner &&
       (each.rule === rule || (problem.isDoubted && each.values.reason === rule)) &&
       !(services?.size && each.services?.isDisjointFrom(services))
     // A fault of a director ends unless the next one has it too. But missing answers (`answers`) may have their cause elsewhere.
-    if (place === 'director' && shows !== 'answers') return others.some(isSameThere) ? 'lasts' : 'cured'
+    if (place === 'director' && shows !== 'answers')
+      return comparable.some(isSameOnNewOwner) ? 'lasts' : 'cured'
+    // A failover repairs neither the monitoring host nor a real server, including one that a failed connection names.
     if (place === 'real server' || place === 'monitoring host' || (place === 'service' && servers?.size))
       return 'lasts'
-    // judgeVips() reports a VIP without exactly one holder.
-    if (holder === undefined || second !== undefined) return 'cured'
-    if (holders.length === 1 && holders[0] === holder) return 'lasts'
+    // judgeVips() reports a VIP without exactly one owner, so this file must not report it again.
+    if (newOwner === undefined || secondOwner !== undefined) return 'cured'
+    if (holders.length === 1 && holders[0] === newOwner) return 'lasts'
     // `witnesses` are the directors that do not have this fault.
     if (isOfWebsite(problem) && rule === 'certificate-expires')
-      return problem.values.witnesses?.split(' ').includes(holder) ? 'cured' : 'lasts'
+      return problem.values.witnesses?.split(' ').includes(newOwner) ? 'cured' : 'lasts'
+    // A VIP without an owner gets one. Below: a split brain (`sole owner`) ends, because one owner remains.
     if (holders.length === 0) return isCertain ? 'cured' : 'unknown'
     return holders.length > 1 && shows === 'sole owner'
       ? 'cured'
-      : judgeMove(problem, holders, holder, cluster)
+      : judgeMove(problem, holders, newOwner, cluster)
   })
   return (['lasts', 'unknown', 'cured'] as const).find(each => outcomes.includes(each)) ?? 'lasts'
 }
 
 /**
- * Decides whether a problem ends when its VIP moves.
- * That needs evidence: a request that only the new director answers, or a fault of the one that the VIP leaves.
+ * Decides whether a problem ends when its VIP moves. That needs evidence: a request to the own address of each director
+ * (`direct`) that only the new one answers, or a fault of the director that the VIP leaves.
  */
 function judgeMove(problem: Problem, from: readonly string[], to: string, cluster: Cluster): ProblemOutcome {
   const [service] = problem.services ?? []
@@ -181,14 +196,20 @@ function judgeMove(problem: Problem, from: readonly string[], to: string, cluste
   if (answers === false) return 'lasts'
   if (answers && service?.direct.some(({ host, problem }) => from.includes(host) && problem)) return 'cured'
   const related = listRelated(problem, cluster)
-  const isThere = ({ rule, place, host }: Problem) =>
+  const survivesMove = ({ rule, place, host }: Problem) =>
     place === 'real server' || hasTrait(rule, 'caused by server') || host === to
-  if (problem.breaks?.includes('address') || related.some(isThere)) return 'lasts'
+  // `address`: a foreign host uses the VIP too, whichever director has it.
+  if (problem.breaks?.includes('address') || related.some(survivesMove)) return 'lasts'
   return related.some(({ host, place }) => from.includes(host) && place === 'director') ? 'cured' : 'unknown'
 }
 
-/** Returns the problems that may be the reason for a failed request. A program on the directors needs no IPVS. */
+/**
+ * Returns the problems that may be the reason for a failed request: those on the path of its first service that affect clients.
+ * Other failed requests and missing answers (`answers`) are symptoms, not reasons.
+ */
 function listRelated({ services: [service] = new Set() }: Problem, cluster: Cluster): Problem[] {
+  // The first list that a problem has decides: its services, its servers or its VIPs. One without any concerns each virtual
+  // server (`scheduler`). It only concerns a program on the directors if it keeps packets from getting in (`arrival`).
   const isOnThePath = ({ services, vips, servers, breaks = [] }: Problem) =>
     service === undefined ||
     (services?.has(service) ??

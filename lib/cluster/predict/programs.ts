@@ -69,16 +69,20 @@ export function addAssumptions(predictions: readonly Prediction[], cluster: Clus
 
 type TrustedTrackers = Assumption & Pick<DependentInstance, 'trackers'>
 
-/** Lists the trackers that may notice the death of a program. Only a process that keepalived tracks itself is certain. */
+/**
+ * Returns an assumption for each program and instance with trackers that may notice its death. Empty without a standby.
+ * The services without a known program count as one program. A process that keepalived tracks itself needs no assumption.
+ */
 function listTrustedTrackers(host: string, cluster: Cluster): TrustedTrackers[] {
   if (cluster.directors.length < 2) return []
-  const known: OwnProgram[] = listKnownPrograms(host, cluster)
-  const services: string[] = cluster.services.flatMap(({ key }) =>
-    known.some(program => program.services.includes(key)) ? [] : key,
+  const programs: OwnProgram[] = listKnownPrograms(host, cluster)
+  const otherServices: string[] = cluster.services.flatMap(({ key }) =>
+    programs.some(program => program.services.includes(key)) ? [] : key,
   )
-  return [...known, { name: 'the service', services }].flatMap(program =>
+  return [...programs, { name: 'the service', services: otherServices }].flatMap(program =>
     listDependents(host, program, cluster).flatMap(instance => {
       const trackers = instance.trackers.filter(({ detection }) => detection !== 'blind')
+      // Also true for an empty list: predictUntracked() reports a known program whose trackers are all blind.
       if (trackers.every(({ kind, detection }) => kind === 'process' && detection === 'notices')) return []
       return {
         trackers,
@@ -93,9 +97,8 @@ function listTrustedTrackers(host: string, cluster: Cluster): TrustedTrackers[] 
 }
 
 /**
- * Returns the programs that are known to serve the ports of a director.
- * A proxy with unreadable files does not count, because it only may serve them.
- * Empty without a standby, because no tracker would help then.
+ * Returns the programs that are known to serve the ports of a director. Empty without a standby: no tracker would help then.
+ * A proxy with unknown pools only may serve them, so it only counts if its agent has shown a tree of pools for it.
  */
 export function listKnownPrograms(host: string, { findDirector, directors, trees }: Cluster): OwnProgram[] {
   const isProven = ({ name, hasUnknownPools }: OwnProgram): boolean =>
@@ -120,6 +123,7 @@ function listDependents(host: string, program: ServingProgram, cluster: Cluster)
   const selfFinding = listSelfFinding(host, cluster)
   return all.flatMap(instance => {
     const { name, vips, candidate } = instance
+    // `candidate` has the trackers and the sync group of the instance. It is absent if the director has not described them.
     if (states[name]?.role !== 'MASTER' || candidate === undefined) return []
     const services: Service[] = listPrograms(cluster, new Set(addressesOf(vips))).filter(({ key }) =>
       program.services.includes(key),

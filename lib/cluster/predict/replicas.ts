@@ -58,8 +58,8 @@ function listTakeovers(moves: readonly Move[], { services }: Cluster): ReplicaTa
 }
 
 /**
- * Lists the replicas that take over from a lost server: the database chooses a new leader, or the balancer begins to use a
- * backup.
+ * Lists the replicas that may take over from a lost server. With the cause `leader`, the database chooses among all of them.
+ * Otherwise they are the servers that the balancer begins to use, such as a backup. `before` and `after` get its clients.
  */
 function listPromotions(
   impacts: readonly PredictedServiceImpact[],
@@ -95,6 +95,10 @@ function lacksWrites(replica: Replica): boolean {
   return isReplicationBroken(replica) && !replica.isDesynced
 }
 
+/**
+ * Returns CRITICAL if each candidate lacks writes, and WARNING if some do.
+ * If none does, it returns a doubt for a `late` one: it is starting, interrupted or behind, but does not count as broken.
+ */
 function judgeSuccession({ service, candidates }: ReplicaTakeover, { problems }: Cluster): Concern | [] {
   // A broken replica only counts if `status` reports one: --state may have switched that rule off.
   const isReported: boolean = problems.some(({ rule }) => rule === 'replica-outdated')

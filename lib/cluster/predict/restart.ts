@@ -29,7 +29,10 @@ const restartSeconds = 2
 /** A CRITICAL concern of the stop is only a WARNING if the VIPs are back within this many seconds. */
 const maxDegradedSeconds = 120
 
-/** Predicts a restart of keepalived. `newServers` are the real servers that its edited files add. */
+/**
+ * Predicts a restart of keepalived as a stop, and then a start with the files on disk. A fatal mistake in these omits the start.
+ * `newServers` are the real servers that its edited files add.
+ */
 export function predictRestart(
   cluster: Cluster,
   host: string,
@@ -38,6 +41,7 @@ export function predictRestart(
   const question: WhatIfQuestion = { kind: 'restart', host }
   const { description, next } = cluster.findDirector(host) ?? {}
   const down = assess(cluster, question, [{ kind: 'stops', director: host }])
+  // If the files on disk are not loaded, `description.edited` describes them, and `next` is their model.
   const { mistakes = [] } = description?.edited ?? description ?? {}
   const fatal = mistakes.find(preventsStart)
   const { after: _, ...both } = fatal
@@ -49,7 +53,7 @@ export function predictRestart(
         ],
       }
     : addNewServers(
-        join(down, assessStart({ ...cluster, situation: down.after }, question, next)),
+        joinStopAndStart(down, assessStart({ ...cluster, situation: down.after }, question, next)),
         { newServers },
         cluster,
       )
@@ -65,15 +69,17 @@ export function predictRestart(
 }
 
 /** Merges the predictions of the stop and the start. The stop only affects clients for as long as the VIPs are away. */
-function join(down: SimulatedPrediction, up: SimulatedPrediction): SimulatedPrediction {
+function joinStopAndStart(down: SimulatedPrediction, up: SimulatedPrediction): SimulatedPrediction {
   const { host } = down.question
-  const later = indexCourses(up.vips)
-  const findLater = (move: VipFailoverResult) => later.get(listKeys(move)[0] ?? '')
+  const movesOfStart = indexCourses(up.vips)
+  const findMoveOfStart = (move: VipFailoverResult) => movesOfStart.get(listKeys(move)[0] ?? '')
+  // The seconds until this director alone has the VIPs again. Infinity if it does not get them back, or if that is in doubt.
   const secondsAway = (move: VipFailoverResult): number => {
-    const { after = [], doubt, settled } = findLater(move) ?? {}
+    const { after = [], doubt, settled } = findMoveOfStart(move) ?? {}
     return after.join() === host && !doubt ? restartSeconds + (settled?.most ?? 0) : Infinity
   }
   const moved = down.vips.filter(hasMoved)
+  // Lowers a CRITICAL concern of the stop to WARNING if its VIPs move and are soon back. One without VIPs concerns all that move.
   const limitToRestart = (concern: Concern): Concern => {
     const { vips = [] } = concern.about
     const results = moved.filter(result => vips.length === 0 || result.vips.some(vip => vips.includes(vip)))
@@ -103,33 +109,38 @@ function join(down: SimulatedPrediction, up: SimulatedPrediction): SimulatedPred
         : concern,
     ),
   }
+  // Each move gets the longest outage as `vacant`: that of the stop, of the start, or the whole restart if nobody takes over.
   const vips = down.vips.map((first): VipFailoverResult => {
-    const second = findLater(first) ?? first
-    const gaps = [findOutageSeconds(first)?.most ?? 0, findOutageSeconds(second)?.most ?? 0]
+    const second = findMoveOfStart(first) ?? first
+    const outages = [findOutageSeconds(first)?.most ?? 0, findOutageSeconds(second)?.most ?? 0]
     const away = first.after.length === 0 && first.before.length > 0 ? secondsAway(first) : 0
-    const max = Math.max(...gaps, away)
+    const max = Math.max(...outages, away)
     const vacant = max > 0 && Number.isFinite(max) ? { least: 0, most: max } : undefined
     return { ...first, after: second.after, doubt: first.doubt ?? second.doubt, vacant }
   })
   const returned = new Set(keysOf(up.services))
   const services = [...down.services.filter(({ key }) => !returned.has(key)), ...up.services]
   const outcome = up.vips.some(hasMoved) ? {} : { outcome: down.outcome }
-  // The sync daemon and the programs of the standby have nothing to report yet, so only the stop counts connections.
+  // `broken` counts the connections that break. It is unknown if a VIP has no owner in the meantime.
+  // The standby has no connections to report yet, so the count of the start is only added if it is above 0.
   const broken = moved.some(({ after }) => after.length === 0) ? undefined : down.broken
   const whole = combinePredictions(stop, [start])
   return { ...whole, ...outcome, vips, services, broken: up.broken ? whole.broken : broken, after: up.after }
 }
 
-/** Reports virtual servers that the edited file lacks. Without a standby no virtual server moves, so nothing else notices that. */
+/** Reports virtual servers that the edited file lacks. Without a standby none moves, so no other code notices that. */
 function judgeRemoved({ question: { host }, vips, services }: Prediction, cluster: Cluster): Concern[] {
   const [director, next] = [findSimulated(cluster.situation, host), cluster.findDirector(host)?.next]
   if (director === undefined || next === undefined) return []
-  const held = new Set(vips.flatMap(vip => (vip.after.includes(host) ? vip.vips : [])))
-  const known = new Set(services.flatMap(({ key, outcome }) => (outcome === 'missing' ? key : [])))
+  const vipsAfterStart = new Set(vips.flatMap(vip => (vip.after.includes(host) ? vip.vips : [])))
+  const reported = new Set(services.flatMap(({ key, outcome }) => (outcome === 'missing' ? key : [])))
   const kept = poolsOf({ model: next })
+  // A firewall mark has no `vip`, and counts if the director has any VIP.
   const lost = [...poolsOf(director).values()].filter(
     ({ key, vip }) =>
-      !kept.has(key) && !known.has(key) && (vip === undefined ? held.size > 0 : held.has(vip)),
+      !kept.has(key) &&
+      !reported.has(key) &&
+      (vip === undefined ? vipsAfterStart.size > 0 : vipsAfterStart.has(vip)),
   )
   return lost.slice(0, 1).map(() => ({
     rule: 'service-would-be-removed',

@@ -61,7 +61,8 @@ export function judgeGateway(
 ): Concern[] {
   return listHandovers(moves, cluster).flatMap(handover => {
     const { holder, host, vips } = handover
-    // A notify script often sets up the gateway, which only a failover shows.
+    // A notify script often sets up the gateway, which only a failover shows. So a lack is then only a doubt, which ends with
+    // a recorded failover, or with failover-tested in the site file (`isVouched`).
     const isScripted = cluster.findDirector(host)?.model.instances.some(({ candidate }) => candidate?.notify)
     const isTested: boolean = vips.some(cluster.isVouched) || proven.some(failover => failover.host === host)
     // If a check has reported the forwarding sysctl already, its problem has more details.

@@ -1,8 +1,10 @@
 /**
  * Checks the hops that clients pass on a director: its address, its firewall, the service and a server.
- * Each check returns yes, no or unknown, and a hop without evidence is unknown. `isProven`: a test request has passed this
- * director.
- * A service without `scheduler` is a program on the director. One with `origin` is a virtual server from outside keepalived.conf.
+ * Each check returns yes, no or unknown, and a hop without evidence is unknown.
+ * In `HopContext`, `director` gets the clients, `after` is its state after the event, and `from` had the clients before.
+ * `isProven`: a test request has passed this director. `isFilesOnly`: no host was queried, so all count as healthy.
+ * A service without `scheduler` is a program on the director. One with `origin` is a virtual server from a rules file, or one
+ * that only the IPVS `table` shows. `isUnused`: no run has seen a client of it. `x.or(y)` is y if the observation x is unknown.
  */
 
 import { hasServer, type Pool } from '@lvs/balancers/pools'
@@ -60,12 +62,14 @@ export function checkFiles(cluster: Cluster, after: SimulatedCluster): Hop {
   const ofVip = { describe: describeUnknownVipOwner, isOfVip: true } as const
   for (const { name, model, silence, copy, description, keepalived } of cluster.directors) {
     if (!keepalived.or(true)) continue
+    // keepalived runs, but the director has not sent its configuration in this run (`silence`).
     if (silence !== undefined && keepalived.or(false)) {
       const source: string = copy === undefined ? 'Its last description' : `The copy ${copy}`
       const update = adviseUpgrade(name)
       const because: string = `${describeSilence(name, silence)}. ${source} may be outdated`
       return makeUnknownHop(name, 'outdated', because, { ...ofVip, actions: silence.hint ?? [update] })
     }
+    // The model is still the same object unless the event loads a file there, which would end this doubt.
     if (description?.loaded === 'unknown' && findSimulated(after, name)?.model === model) {
       const reload = fitToHost(cluster, name, fix(`Reload keepalived on ${name}`, daemon.reload))
       const because: string = `no log shows that keepalived on ${name} has loaded its present files`
@@ -87,6 +91,10 @@ export function checkSources(hop: 'address' | 'filter', { cluster, director, isP
   return isProven ? yes : knownHosts.getOrInsertComputed(director, () => readSources(director, cluster))[hop]
 }
 
+/**
+ * Returns both hops of a director. An UNKNOWN problem about its firewall decides `filter`, and any other one `address`.
+ * `filterGrant` is set if the agent could not read the firewall: the command that allows it, or empty if none helps.
+ */
 function readSources({ name, filterGrant }: Director, cluster: Cluster): Record<'address' | 'filter', Hop> {
   const unread = cluster.problems.filter(
     problem =>
@@ -113,7 +121,10 @@ function readSources({ name, filterGrant }: Director, cluster: Cluster): Record<
   return { address: findUnread(false) ?? yes, filter: findUnread(true) ?? filter ?? yes }
 }
 
-/** True if a program has responded at the own address of this director, perhaps with a warning. */
+/**
+ * True if a program has responded at the own address of this director (`direct`), at most with a mere risk.
+ * `answersOn` is unknown if that response says nothing about the VIP, for example because another program has given it.
+ */
 function hasAnswered(service: Service, host: string): boolean {
   const answers = service.direct.length > 0 ? service.answersOn(host).or(undefined) : undefined
   return answers !== undefined && service.direct.some(each => each.host === host && !each.problem?.doesHurt)
@@ -125,6 +136,7 @@ export function checkFilter(context: HopContext): Hop {
   return service === undefined || hasAnswered(service, director.name) ? yes : checkSources('filter', context)
 }
 
+/** For each state of a socket that proves nothing: why the service counts as untested. */
 const withoutSocket: Readonly<Record<string, string>> = {
   'not started': 'nothing listens there yet, and only a failover shows whether a script starts the service',
   'name server': 'its name server has no socket for the VIP, and may not open one when the VIP arrives',
@@ -132,7 +144,10 @@ const withoutSocket: Readonly<Record<string, string>> = {
   closed: 'it has no socket for this port',
 }
 
-/** Checks that the director has the service: a socket for the VIP, or an entry in the IPVS table. */
+/**
+ * Checks that the director has the service. A program needs a response, or a socket for the VIP.
+ * A virtual server needs an entry in the IPVS table. That is unknown if another program or a script fills it, or if it is unread.
+ */
 export function checkService(context: HopContext, impact: PredictedServiceImpact | undefined): Hop {
   const { cluster, service, director, after, isProven } = context
   const { name, sockets, whyNoServices } = director
@@ -147,6 +162,7 @@ export function checkService(context: HopContext, impact: PredictedServiceImpact
   if (service.scheduler === undefined) {
     if (cluster.isFilesOnly || hasAnswered(service, name)) return yes
     const { socket = 'unknown' } = sockets.find(({ key }) => key === service.key) ?? {}
+    // `hidden`: the port responds without a socket, for example through the IPVS table of another program.
     if (socket === 'open' || socket === 'VIP only' || socket === 'hidden') return yes
     const why: string = withoutSocket[socket] ?? whyNoServices ?? 'its agent has not reported its sockets'
     return cannotTest(name, 'untested', `${name} was not tested: ${why}`)
@@ -155,6 +171,7 @@ export function checkService(context: HopContext, impact: PredictedServiceImpact
   const table = findTable(director, after, service)
   // A notify script or Pacemaker may fill the table at a failover.
   const mayGetEntry = findScript(director.model.instances) ?? director.description?.withoutKeepalived
+  // The entry of another program only counts if this director has the clients already, and keeps them.
   const staysAsItIs: boolean =
     !isRefilled && director.isActive && context.from.includes(name) && hasEntry(table, service)
   if (service.origin === 'table' && !staysAsItIs && (hasEntry(table, service) || mayGetEntry)) {
@@ -166,7 +183,7 @@ export function checkService(context: HopContext, impact: PredictedServiceImpact
     const because: string = `${name} has no virtual server as standby. Only a failover shows whether ${script.keyword} ${script.program} adds it`
     return cannotTest(name, 'table by script', because)
   }
-  // A keepalived that starts fills its table from its file.
+  // An unread table is a doubt, unless keepalived provides the service and only starts: it then fills the table from its file.
   const isUnread: boolean = table === undefined && !cluster.isFilesOnly
   if (
     isUnread &&
@@ -178,7 +195,10 @@ export function checkService(context: HopContext, impact: PredictedServiceImpact
     : yes
 }
 
-/** Checks that a server responds: a real server whose health checks pass, or a program that does not fail the request. */
+/**
+ * Checks that a server responds. A program must not fail the request to the own address of the director.
+ * A virtual server needs, in this order: a real server that gets clients, with NAT a return path, and a sign that one responds.
+ */
 export function checkServer(context: HopContext, impact: PredictedServiceImpact | undefined): Hop {
   const { cluster, service, director, after, isProven } = context
   const { name } = director
@@ -207,36 +227,39 @@ export function checkServer(context: HopContext, impact: PredictedServiceImpact 
     return cannotTest(name, 'SNAT unseen', because)
   }
   if (service.answers.or(false)) return yes
-  const isSeen = (member: SimulatedServer): boolean =>
+  const isKnownToRespond = (member: SimulatedServer): boolean =>
     (hasHealthCheck(member) && !findBrokenCheck(cluster, name, service.key, member)) ||
     [...cluster.realServers, ...cluster.directors].some(
       ({ addresses, listens }) => addresses.includes(member.address) && listens.or(false),
     )
   const serving: readonly SimulatedServer[] = poolsOf(after).get(service.key)?.members.filter(isServing) ?? []
-  if (serving.length === 0 || serving.some(isSeen)) return yes
+  if (serving.length === 0 || serving.some(isKnownToRespond)) return yes
   const because = 'no health check, request or agent shows that a real server answers'
   return cannotTest(name, 'servers unseen', because, fix('Add a health check to each real_server'))
 }
 
 /**
- * Checks that each pool of the proxy has a working server.
- * A request only shows one pool, so for the others the tree of the director must show one.
+ * Checks that each pool of the proxy has a working server, if the director takes the clients over.
+ * A request only shows one pool, so it only counts if there is no other, and if it does more than connect (`onlyConnects`).
  */
 function checkPools({ cluster, director: { name, programs }, from }: HopContext, service: Service): Hop {
   if (from.includes(name) || cluster.isFilesOnly) return yes
   const pools: readonly Pool[] = service.branches.find(({ director }) => director === name)?.pools ?? []
-  const open: string[] = pools.flatMap(pool =>
+  const unprovenPools: string[] = pools.flatMap(pool =>
     hasServer(pool) === 'unknown' && !cluster.unusedPools.includes(pool.name) ? pool.name : [],
   )
-  const unread = programs.find(program => program.hasUnknownPools && program.services.includes(service.key))
+  const unreadProxy = programs.find(
+    program => program.hasUnknownPools && program.services.includes(service.key),
+  )
   if (
-    unread === undefined &&
-    (open.length === 0 || (pools.length === 1 && !service.onlyConnects && hasAnswered(service, name)))
+    unreadProxy === undefined &&
+    (unprovenPools.length === 0 ||
+      (pools.length === 1 && !service.onlyConnects && hasAnswered(service, name)))
   )
     return yes
-  const because: string = unread
-    ? `${unread.name} on ${name} has not shown all its pools`
-    : `no check on ${name} shows a working server of ${joinWords(open, 3)}`
+  const because: string = unreadProxy
+    ? `${unreadProxy.name} on ${name} has not shown all its pools`
+    : `no check on ${name} shows a working server of ${joinWords(unprovenPools, 3)}`
   const gap = findProxyGap(name, cluster)
   return makeUnknownHop(name, 'pools unseen', because, {
     actions: gap?.actions.slice(0, 1) ?? [],
@@ -280,8 +303,8 @@ function hasEntry(table: HopContext['after']['table'], { key }: Service): boolea
 }
 
 /**
- * Returns what the clients of a service get from the IPVS table.
- * If the director loads another file, the prediction of the reload judges that.
+ * Returns what the clients of a service get from the IPVS table. `impact` is the simulated result if the service has moved.
+ * If the director loads another file (`after.model` is another object), the prediction of the reload judges that.
  */
 function findOutcome(
   { cluster, director, after }: HopContext,

@@ -1,6 +1,7 @@
 /**
  * Follows the clients of each service from hop to hop: a director has the VIP (`holder`), it keeps the `address`, its `filter`
  * lets them in, it has the `service`, and a `server` responds. A good verdict needs a yes for each hop.
+ * `x.or(y)` is y if the observation x is unknown. `service.answers` is the result of the test request through the VIP.
  */
 
 import { addressesOf } from '@lvs/host/addresses'
@@ -67,43 +68,51 @@ const allUnknown: ServicePath['hops'] = {
   server: unknown,
 }
 
-/** Returns the path of each service after an event, or at present if `afterEvent` is absent. */
+/**
+ * Returns the path of each service after an event, or at present if `afterEvent` is absent.
+ * For each service, it finds the one director that gets the clients, and then decides each hop from the concerns of the
+ * simulation (`objections`) and from the checks. A tested or recorded failover turns a hop that no check can see into a yes.
+ */
 export function followClients(cluster: Cluster, afterEvent?: StateAfterEvent): ServicePaths {
   const objections = listObjections(cluster, afterEvent)
   const findObjection = indexObjections(objections)
   const { after: situation = cluster.situation, vips: moves = [], services = [] } = afterEvent ?? {}
   const moveOf = new Map<string | undefined, Move>(moves.flatMap(move => move.vips.map(vip => [vip, move])))
   const impactOf = new Map(services.map(service => [service.key, service]))
-  const files: Hop = afterEvent ? checkFiles(cluster, situation) : yes
-  const unmanaged: Hop = afterEvent ? checkUnmanaged(cluster, afterEvent) : yes
+  const filesHop: Hop = afterEvent ? checkFiles(cluster, situation) : yes
+  const unmanagedHop: Hop = afterEvent ? checkUnmanaged(cluster, afterEvent) : yes
   const usualOwners: readonly string[] = findUsualVipOwner(cluster, afterEvent)
   const handovers = indexHandovers(afterEvent?.events, moves)
 
   const follow = (service: Service | undefined, vip: string | undefined): ServicePath['hops'] => {
-    const [move, seen] = [moveOf.get(vip), cluster.findVip(vip)]
+    const [move, observedVip] = [moveOf.get(vip), cluster.findVip(vip)]
     const isAffected: boolean = hasAffectedClients(cluster, service, vip)
-    const isAnswered: boolean = !isAffected && service?.answers.or(undefined) !== undefined
-    if (afterEvent === undefined && (isAnswered || (service?.answers ?? seen.answersPing).or(false)))
+    // A test request has a result, and no problem affects the clients. So a failed request without an impact counts too.
+    const isServed: boolean = !isAffected && service?.answers.or(undefined) !== undefined
+    if (afterEvent === undefined && (isServed || (service?.answers ?? observedVip.answersPing).or(false)))
       return allPassed
     const impact = service && impactOf.get(service.key)
-    const isManaged: boolean = afterEvent ? move !== undefined : seen.instances.size > 0
-    const vipOwners = move?.after ?? (impact ? [impact.director] : isManaged ? seen.holders : usualOwners)
+    const isMovedByVrrp: boolean = afterEvent ? move !== undefined : observedVip.instances.size > 0
+    // The owners come from the simulation of the VIP, or else of the service (`impact`), or else from the present state.
+    const vipOwners =
+      move?.after ?? (impact ? [impact.director] : isMovedByVrrp ? observedVip.holders : usualOwners)
     const [director, after] = [
       cluster.findDirector(vipOwners[0]),
       findSimulated(situation, vipOwners[0] ?? ''),
     ]
     const objected = (hop: HopName): Hop | undefined => findObjection(hop, service, vip)
-    const address: Hop = isManaged || vip === undefined ? yes : vouch(unmanaged, cluster, service, vip)
+    const address: Hop = isMovedByVrrp || vip === undefined ? yes : vouch(unmanagedHop, cluster, service, vip)
+    // The path ends at the first hop unless exactly one known director has the VIP. `isCertain`: all have reported on it.
     if (move?.doubt || vipOwners.length !== 1 || director === undefined || after === undefined) {
-      const isKnown: boolean = afterEvent ? !move?.doubt : seen.isCertain
+      const isKnown: boolean = afterEvent ? !move?.doubt : observedVip.isCertain
       return {
         ...allUnknown,
         holder: objected('holder') ?? (address.is !== 'yes' ? address : isKnown ? no : unknown),
       }
     }
     const from = move?.before ?? (impact?.from ? [impact.from] : vipOwners)
-    const isPresent: boolean =
-      seen.instances.size > 0 ? seen.holders.includes(director.name) : director.isActive
+    const hasClientsAtPresent: boolean =
+      observedVip.instances.size > 0 ? observedVip.holders.includes(director.name) : director.isActive
     const context: HopContext = {
       cluster,
       service,
@@ -111,12 +120,12 @@ export function followClients(cluster: Cluster, afterEvent?: StateAfterEvent): S
       director,
       after,
       from,
-      isProven: isAnswered && isPresent,
+      isProven: isServed && hasClientsAtPresent,
     }
-    // `judgePresent` reports the problems that already affect clients.
+    // The clients keep their director and their problem. `judgePresent` reports that problem, so most checks are skipped.
     const isStillAffected: boolean = isAffected && from.includes(director.name)
     // Skip the comparison of the networks if a concern already stops the clients at the service: it has the better advice.
-    const network: Hop = objected('service')?.is === 'no' ? yes : checkNetwork(context)
+    const networkHop: Hop = objected('service')?.is === 'no' ? yes : checkNetwork(context)
     // A hop is the first no among the concerns and the checks, or else the first result that is not yes.
     const decide = (hop: HopName, ...checked: readonly Hop[]): Hop => {
       const evidence: Hop[] = [
@@ -128,9 +137,9 @@ export function followClients(cluster: Cluster, afterEvent?: StateAfterEvent): S
       return evidence.find(isFinal) ?? evidence.find(({ is }) => is !== 'yes') ?? yes
     }
     return {
-      holder: decide('holder', files),
+      holder: decide('holder', filesHop),
       address: decide('address', address, isStillAffected ? yes : checkSources('address', context)),
-      filter: decide('filter', checkDrop(context), isStillAffected ? yes : checkFilter(context), network),
+      filter: decide('filter', checkDrop(context), isStillAffected ? yes : checkFilter(context), networkHop),
       service: decide('service', isStillAffected ? yes : checkService(context, impact)),
       server: decide(
         'server',
@@ -142,6 +151,7 @@ export function followClients(cluster: Cluster, afterEvent?: StateAfterEvent): S
 
   const vips = new Set(afterEvent ? moveOf.keys() : addressesOf(cluster.vips))
   const vipsWithoutService = vips.difference(new Set(cluster.services.map(({ vip }) => vip)))
+  // The directors were asked for their configuration, but none has sent it, and this host has no copy.
   const isUndescribed: boolean =
     hasConfiguration(cluster) && cluster.directors.every(({ description, copy }) => !description && !copy)
   const paths: ServicePath[] = [
@@ -157,12 +167,14 @@ export function findEnd({ hops }: ServicePath): HopName | undefined {
   return hopNames.find(name => isFinal(hops[name])) ?? hopNames.find(name => hops[name].is !== 'yes')
 }
 
+/** True for a no that ends the path. `alreadyFailing` looks like `no`, and only its identity tells them apart. */
 function isFinal(hop: Hop): boolean {
   return hop.is === 'no' && hop !== alreadyFailing
 }
 
 type Objections = Partial<Record<HopName, readonly Concern[]>>
 
+/** Returns the concerns of the simulation by the hop that they decide. `missing`: the director lacks a virtual server. */
 function listObjections(cluster: Cluster, afterEvent: StateAfterEvent | undefined): Objections {
   if (afterEvent === undefined) return {}
   const { vips, after, services, isPlanned } = afterEvent
@@ -191,7 +203,10 @@ function indexObjections(objections: Objections) {
     found.size === 0 ? undefined : (found.get(`${hop} ${service?.key}`) ?? found.get(`${hop} ${vip}`))
 }
 
-/** Returns the director that gets the clients of a firewall mark, or of an address that no instance moves. */
+/**
+ * Returns the director that gets the clients of a firewall mark, or of an address that no instance moves: a list of at most one.
+ * That is the first director with a VIP. Without VRRP, it is the first one that may still run.
+ */
 function findUsualVipOwner({ directors }: Cluster, afterEvent: StateAfterEvent | undefined): string[] {
   const candidates =
     afterEvent === undefined
@@ -208,7 +223,7 @@ function findUsualVipOwner({ directors }: Cluster, afterEvent: StateAfterEvent |
 function checkUnmanaged({ situation }: Cluster, { events, vips }: StateAfterEvent): Hop {
   const leaving = events.find(({ kind }) => kind === 'dies' || kind === 'stops')
   const usesVrrp: boolean = vips.length > 0
-  // A router often reaches such addresses through the VIP of an instance.
+  // Nothing changes unless a VIP moves, or without VRRP a director leaves. A router often reaches such addresses through a VIP.
   if (usesVrrp ? !vips.some(hasMoved) : leaving === undefined) return yes
   const shared = { isOfVip: true, isByDesign: usesVrrp ? undefined : true } as const
   if (!usesVrrp && situation.directors.length === 1) {
@@ -270,7 +285,7 @@ function hasAffectedClients(
 type Drop = NonNullable<DescribedInstance['drops']>
 
 /** Caches the result of `dropsOf`, because each simulated failure needs it. */
-const known = new WeakMap<DescribedModel, ReadonlyMap<string, Drop>>()
+const knownDrops = new WeakMap<DescribedModel, ReadonlyMap<string, Drop>>()
 
 /** Returns the settings with which a director drops packets, by VIP. */
 function findDrops(situation: SimulatedCluster, host: string): ReadonlyMap<string, Drop> {
@@ -279,7 +294,7 @@ function findDrops(situation: SimulatedCluster, host: string): ReadonlyMap<strin
 }
 
 function dropsOf(model: DescribedModel): ReadonlyMap<string, Drop> {
-  return known.getOrInsertComputed(model, ({ instances }) => {
+  return knownDrops.getOrInsertComputed(model, ({ instances }) => {
     const pairs = instances.flatMap(({ drops, vips }) =>
       drops === undefined ? [] : vips.map(({ address }) => [address, drops] as const),
     )
@@ -287,16 +302,24 @@ function dropsOf(model: DescribedModel): ReadonlyMap<string, Drop> {
   })
 }
 
-/** Checks the drop rule that keepalived adds to the firewall. */
+/**
+ * Checks the drop rule that keepalived adds to the firewall. It is a no if the former owner had no such rule, or if no test
+ * request of the service has succeeded. Otherwise it is unknown: the VIP has no known service, or works despite the same setting.
+ */
 function checkDrop({ cluster, service, vip = '', director, after, from, isProven }: HopContext): Hop {
   const drop = dropsOf(after.model).get(vip)
   if (drop === undefined) return yes
   const { name: host } = director
-  const isNew: boolean = from.some(each => !findDrops(cluster.situation, each).has(vip))
+  const wasAcceptedBefore: boolean = from.some(each => !findDrops(cluster.situation, each).has(vip))
   // A test request has passed despite the setting, so the rule has no effect. keepalived may be unable to add it.
   if (isProven && dropsOf(director.model).has(vip)) return yes
   // A VIP that is only the gateway of real servers forwards packets, and needs to accept none.
-  if (!service && !isNew && [...gatewaysOf(after.model).values()].some(each => each.includes(vip))) return yes
+  if (
+    !service &&
+    !wasAcceptedBefore &&
+    [...gatewaysOf(after.model).values()].some(each => each.includes(vip))
+  )
+    return yes
   const reason = {
     id: service?.scheduler === undefined ? 'vip-not-reachable' : 'balanced-vip-dropped',
     host,
@@ -306,7 +329,7 @@ function checkDrop({ cluster, service, vip = '', director, after, from, isProven
     location: drop.mark && formatPlace(cluster, host, drop.mark),
   } as const
   const start: string = from.includes(host) ? host : `${host} takes over, but`
-  if (isNew || (service !== undefined && !service.answers.or(false)))
+  if (wasAcceptedBefore || (service !== undefined && !service.answers.or(false)))
     return { is: 'no', reason: { ...reason, describe: names => `${start} drops all packets to ${names}` } }
   const describe = (names: string): string =>
     service === undefined

@@ -21,8 +21,8 @@ const uncovered: readonly ReasonId[] = ['pools unseen', 'servers unseen', 'netwo
 const ofProgram: readonly ReasonId[] = ['untested', 'own address']
 
 /**
- * Maps each VIP that one event moves to its handover.
- * Empty for several events or a new file, because no past failover stands for those.
+ * Maps each VIP that one event moves to its handover. Empty for several events or a new file: no past failover stands for those.
+ * `recovers` is not counted as an event. A VIP must go from the director of the event alone to exactly one other, without doubt.
  */
 export function indexHandovers(
   events: readonly Event[] = [],
@@ -73,6 +73,7 @@ export function applyPastFailover(
   const because: string = first
     ? `${reason.because}. The failover of ${formatDay(first.time)} does not count: ${first.flaw}`
     : reason.because
+  // A recorded failover only counts for a service that gets test requests (`asked`).
   const test: string | undefined = services.some(service => service.test === 'asked')
     ? 'Test this failover once, while the checks run. If it works but does not count'
     : undefined

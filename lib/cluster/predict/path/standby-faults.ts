@@ -44,11 +44,15 @@ function impairsProgram(problem: Problem): boolean {
   return breaks.includes('program') && !hasTrait(rule, 'of backend') && !doClientsNotice(problem)
 }
 
-/** True for a problem of a director that would affect clients, and that the simulation does not cover. */
+/**
+ * True for a problem of a director that would affect clients, and that the simulation does not cover.
+ * `role: 'standby'` marks a problem of a service that this standby would serve itself, such as a failed test request.
+ */
 function isStandbyFault(problem: Problem): boolean {
   const { rule, check, place, state, shows, values, breaks = [] } = problem
   if (place !== 'director' || state === 'UNKNOWN') return false
   if (values.role === 'standby' || impairsProgram(problem)) return true
+  // A problem of the host itself, such as a lack of memory, only counts if its rule declares an impact on `clients`.
   if (hasTrait(rule, 'of own host')) return findRule(check, rule)?.clients !== undefined
   // The IPVS table differs from the file. The simulation covers its entries and weights, but not how they forward or choose.
   if (shows === 'loaded file') return breaks.includes('forwarding') || breaks.includes('choice')
@@ -62,6 +66,10 @@ function isStandbyFault(problem: Problem): boolean {
   )
 }
 
+/**
+ * Returns the concern for one problem. `arrived` are the VIPs that its host takes over, or undefined if it gets none.
+ * A problem that names services or VIPs only counts if one of them arrives. A firewall mark without a VIP always may.
+ */
 function judgeStandbyFault(
   problem: Problem,
   arrived: ReadonlySet<string> | undefined,
@@ -115,9 +123,11 @@ function findFailing(
   const { host, rule, check, values } = problem
   if (values.role === 'standby') {
     if (check === 'check_lvs_realserver') return 'all'
-    // A test request to the standby has failed. It affects clients unless it has only found a risk.
+    // `direct` has the results of the test requests to the own address of each director.
     const affects = ({ direct }: Service): boolean =>
       direct.some(each => each.host === host && each.problem?.doesHurt)
+    // A test request to the standby has failed. It affects clients unless it has only found a risk (`doesHurt` is false).
+    // Only the problem of a certificate has `isHarmful`: it is missing or has expired.
     return (values.isHarmful ?? concerned.some(affects)) ? 'all' : 'none'
   }
   if (hasTrait(rule, 'of own host')) return 'none'
@@ -129,14 +139,17 @@ function findFailing(
   if (problem.breaks?.includes('way') && realServers.length > 0 && realServers.every(isRemoved)) return 'none'
   const { state, clients } = findRule(check, rule) ?? {}
   if (state === 'CRITICAL') return 'all'
-  // If the VIP owner has the same problem, a failover makes nothing worse.
+  // If another host has the same problem, a failover makes nothing worse. `weighed` includes the dismissed problems.
   if (weighed.some(problem => problem.rule === rule && problem.host !== host)) return 'none'
   // The table has a server or a port that no health check tests.
   if (problem.shows === 'loaded file') return 'unknown'
   return clients === 'some fail' && check === 'check_lvs_director' ? 'some' : 'none'
 }
 
-/** Reports real servers whose gateway does not follow a failover. They send their responses to the wrong director. */
+/**
+ * Reports real servers behind NAT whose gateway does not follow a failover. They send their responses to the wrong director.
+ * Their problem affects no client so far (`nothing yet`), so a VIP that returns to its present owner (`holders`) is skipped.
+ */
 export function judgeFixedGateways(moves: readonly Move[], cluster: Cluster): Concern[] {
   const fixed: Problem[] = cluster.problems.filter(
     ({ breaks, clients }) => breaks?.includes('gateway') && clients === 'nothing yet',
@@ -199,8 +212,8 @@ export function judgeNotifyScripts(
 }
 
 /**
- * Returns a gap for each untested notify script of a new MASTER.
- * It only runs at a failover, and the evidence for the hops does not depend on it.
+ * Returns a gap for the notify script of each new MASTER, because it only runs at a failover.
+ * A recorded failover (`proven`) removes the gap, and so does failover-tested in the site file (`isVouched`).
  */
 export function* listScripts(
   moves: readonly Move[],

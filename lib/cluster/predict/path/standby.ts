@@ -23,7 +23,7 @@ import { type Hop, type HopContext, yes } from './hop.ts'
 const ofNetwork: readonly SettingKind[] = ['link', 'address', 'route', 'sysctl', 'filter']
 
 /** Caches the differences, because each service of each simulated failure needs them. */
-const known = new WeakMap<ClusterSettings, Map<string, readonly SectionDifference[]>>()
+const knownDifferences = new WeakMap<ClusterSettings, Map<string, readonly SectionDifference[]>>()
 
 /** Returns the differences in interfaces, addresses, routes, sysctls and firewall rules. */
 export function compareNetworks(
@@ -31,7 +31,7 @@ export function compareNetworks(
   vipOwner: string,
   host: string,
 ): readonly SectionDifference[] {
-  return known
+  return knownDifferences
     .getOrInsertComputed(settings, () => new Map())
     .getOrInsertComputed(
       `${vipOwner} ${host}`,
@@ -41,12 +41,14 @@ export function compareNetworks(
 
 /**
  * Returns no or unknown if a network setting of the director that takes over differs in a way that may stop this service.
- * Returns yes if the service does not move, or if one of the two directors has not sent its settings.
+ * `director` gets the clients, `from` had them, and `isProven` says that a test request has passed `director`.
+ * Returns yes if the service does not move or has no clients, or if one of the two directors has not sent its settings.
  */
 export function checkNetwork(context: HopContext): Hop {
   const { cluster, service, director, from } = context
   const { name: host } = director
   const [holder = host] = from
+  // A firewall mark may have no known VIP. The first one of the cluster then stands in for it.
   const vip: string | undefined = context.vip ?? cluster.vips[0]?.address
   if (service === undefined || service.isUnused || vip === undefined || from.includes(host)) return yes
   // After a restart, the VIP returns to the director that has it now.
@@ -98,22 +100,23 @@ export function checkMethod({ cluster, service, director, after, from, isProven 
     after.model !== director.model || vipOwner?.model !== cluster.findDirector(from[0])?.model
   if (service === undefined || vipOwner === undefined || from.includes(host) || isProven || hasNewFile)
     return yes
-  const proven = new Map(
+  const methodsOfOwner = new Map(
     poolsOf(vipOwner)
       .get(service.key)
       ?.members.map(({ address, real }) => [address, real?.method]),
   )
-  const other: SimulatedServer | undefined = poolsOf(after)
+  const differingServer: SimulatedServer | undefined = poolsOf(after)
     .get(translateKey(service.key, after, cluster.situation))
     ?.members.filter(isServing)
-    .find(({ address, real }) => real && real.method !== (proven.get(address) ?? real.method))
-  if (other === undefined) return yes
-  const because: string = `${host} forwards to ${other.address} with ${other.real?.method}, but ${vipOwner.name} with ${proven.get(other.address)}. No health check tests that`
+    .find(({ address, real }) => real && real.method !== (methodsOfOwner.get(address) ?? real.method))
+  if (differingServer === undefined) return yes
+  const because: string = `${host} forwards to ${differingServer.address} with ${differingServer.real?.method}, but ${vipOwner.name} with ${methodsOfOwner.get(differingServer.address)}. No health check tests that`
   return makeUnknownHop(host, 'method differs', because, {
     actions: [fix('Use the same lb_kind on all directors')],
   })
 }
 
+/** Returns what a service needs from the director that takes over. A service without a scheduler is a program on the director. */
 function describePath(
   { cluster: { settings }, director }: HopContext,
   service: Service,
@@ -198,6 +201,7 @@ function findEffect(difference: SectionDifference, path: PathRequirements): Effe
 
 const usualMtu: number = 1500
 
+/** Judges a setting of an interface, whose name is in `within`. Only ARP that is off and a lower MTU count. */
 function judgeLink(
   { name, within, before, after }: SectionDifference,
   path: PathRequirements,
@@ -216,31 +220,39 @@ function withoutTuning(route: string | undefined): string | undefined {
   return route?.replace(/ (?:(?:metric|src|init[cr]wnd) \S+|onlink)/g, '')
 }
 
+/**
+ * Judges a route, a routing rule or a permanent neighbour. Examples of `name` and value: `route default` and `via 192.0.2.1`,
+ * `routing rule` and `100: from 192.0.2.10 blackhole`, `permanent neighbour 192.0.2.1` and `dev eth0 lladdr …`.
+ */
 function judgeRoute(difference: SectionDifference, path: PathRequirements): Effect | undefined {
   const { name, before, after } = difference
-  const route: string = `${name} ${(after ?? before ?? '').replace(/^\d+: |lladdr \S+/, '')}`
-  if (withoutTuning(before) === withoutTuning(after) || /:|IPv6/.test(route) !== (familyOf(path.vip) === 6))
+  // Without the priority of a rule and without a MAC address, a colon only occurs in an IPv6 address.
+  const line: string = `${name} ${(after ?? before ?? '').replace(/^\d+: |lladdr \S+/, '')}`
+  if (withoutTuning(before) === withoutTuning(after) || /:|IPv6/.test(line) !== (familyOf(path.vip) === 6))
     return undefined
   // The standby only lacks an obstacle, or an entry that ARP replaces.
   if (after === undefined && (deadEnd.test(before ?? '') || name.startsWith('permanent '))) return undefined
-  const [, target] = /(?:^route|neighbour| to) ([\da-f]*[.:]\S+)/.exec(route) ?? []
-  const [, sender] = / from ([\da-f]*[.:]\S+)/.exec(route) ?? []
+  const [, target] = /(?:^route|neighbour| to) ([\da-f]*[.:]\S+)/.exec(line) ?? []
+  const [, sender] = / from ([\da-f]*[.:]\S+)/.exec(line) ?? []
   // A route to the VIP has no effect, because the local routing table comes first.
   if (target === path.vip) return undefined
   if (includesAny(target, path.servers)) return mayStop
+  // The setting does not lead to the servers, so from here on it only matters for the path to the clients.
   if (!path.needsRoute) return undefined
   if (path.kind === 'direct') return mayStop
   if (name === 'route default' && !path.hasDefaultRoute) return { is: 'stops', whom: 'remote clients of' }
   if (
+    // A rule that discards all packets from the VIP, without a further condition.
     !target &&
     includesAny(sender, [path.vip]) &&
     /^\d+: from \S+ \w+$/.test(after ?? '') &&
-    deadEnd.test(route)
+    deadEnd.test(line)
   )
     return stopsAll
   return mayStop
 }
 
+/** Judges a sysctl. One for the other address family, or for an interface that is not on the path, has no effect. */
 function judgeSysctl(difference: SectionDifference, path: PathRequirements): Effect | undefined {
   const { name, before, after } = difference
   const [, device = 'all'] = /\.(?:conf|neigh)\.(.+)\.\w+$/.exec(name) ?? []
@@ -259,8 +271,8 @@ function judgeSysctl(difference: SectionDifference, path: PathRequirements): Eff
     !path.isServer
   )
     return undefined
-  // Of the other sysctls, only these count: a limit of at most 1 % of the owner's, fewer ARP tries, a lower TTL, and a few by
-  // name.
+  // Of the others, only these count: a limit of at most 1 % of the owner's, fewer ARP tries, a lower TTL, and four by name.
+  // Of a value with several numbers, such as tcp_rmem, the last one is compared.
   const ratio: number = Number(after?.split(' ').at(-1)) / Number(before?.split(' ').at(-1))
   const isTiny: boolean =
     ratio <= 0.01 && /(?:max|limit|size|mem|lowat|established)$/.test(name) && !name.endsWith('ratelimit')
@@ -271,14 +283,15 @@ function judgeSysctl(difference: SectionDifference, path: PathRequirements): Eff
 }
 
 /**
- * True if a differing firewall rule may apply to the service. The agent traces only one packet through the firewall, so a
- * rule may still stop other clients, other sizes, or the responses.
+ * True if a differing firewall rule may apply to the service. `name` has its table and chain, `before` and `after` its text.
+ * The agent traces only one packet through the firewall, so a rule may still stop other clients, other sizes, or the responses.
  */
 function mayMatch(
   { name, before, after }: SectionDifference,
   { vip, ports, kind, isMarked }: PathRequirements,
 ): boolean {
   if (name.startsWith(familyOf(vip) === 4 ? 'ip6tables' : 'iptables')) return false
+  // The FORWARD chain only counts for NAT, where the director routes the responses.
   if (/ forward /i.test(name) && kind !== 'NAT') return false
   return [before, after].some(rule => {
     // Each director may have its own mark, and its agent tests that the clients get it.

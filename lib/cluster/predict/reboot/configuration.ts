@@ -21,6 +21,7 @@ interface Judged {
 
 /**
  * Judges the file that keepalived loads after a boot: the one on disk (`edited`), which may differ from the loaded one.
+ * It reports a file that prevents the start, or else one that keepalived has not `loaded`, or may not have.
  * `strict` is set if it has reload_check_config. `insecure`: it also has scripts, but no enable_script_security.
  */
 export function judgeConfiguration(cluster: Cluster, host: string, strict: BootAnswer['strict']): Judged {
@@ -31,6 +32,7 @@ export function judgeConfiguration(cluster: Cluster, host: string, strict: BootA
   const subject = 'the loaded configuration'
   const fatalMistake = mistakes.find(preventsStart)
   const test = inspect('Test the file', `check_keepalived_config --keepalived-test ${quoteWord(file)}`)
+  // `refusedFor: 'test'`: the file has failed the test of reload_check_config at the last reload.
   const refusal =
     refusedFor === 'test'
       ? { text: 'the file has failed the test of keepalived', actions: [test] }
@@ -89,6 +91,7 @@ function judgeOthers(
 ): Judged {
   const file: string | undefined = findRulesFile(description)
   const own = problems.filter(problem => problem.host === host && problem.check === 'check_ipvs_drift')
+  // A mistake of the rules file: loading it loses a service, or the problem is about the file itself (`shows`).
   const mistake =
     own.find(({ values }) => values.losesService !== undefined) ??
     (file ? own.find(({ shows }) => shows === 'file') : undefined)
@@ -150,8 +153,7 @@ export function judgeTable(cluster: Cluster, host: string, getsVips: () => boole
   for (const problem of cluster.problems) {
     const { check, rule, about, values } = problem
     const setByHand = check === 'check_ipvs_drift' ? findRule(check, rule)?.setByHand : undefined
-    // `setByHand` names what only ipvsadm can have set, such as `the weight`. `otherOwner` is a program that also changes the
-    // table.
+    // `setByHand` names what only ipvsadm can have set, such as `the weight`. `otherOwner`: a program changes the table too.
     if (problem.host !== host || setByHand === undefined || values.otherOwner !== undefined) continue
     const { realServers = [], services = [] } = about
     const owner = `${realServers.length > 0 ? `${joinWords(realServers, 3)} in ` : ''}${joinWords(services, 3) || 'the IPVS table'}`

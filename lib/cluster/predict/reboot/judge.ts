@@ -36,23 +36,24 @@ export function judgeRebootOutcome(
 ): RebootOutcome {
   const answer = heard.ok ? heard.value : undefined
   const facts: BootFact[] = (answer?.facts ?? []).filter(each => isRelevant(each, cluster, host))
-  const file = judgeConfiguration(cluster, host, answer?.strict)
+  const ofConfiguration = judgeConfiguration(cluster, host, answer?.strict)
   const model = cluster.findDirector(host)?.model
   const rebooted: Rebooted = { cluster, host, model }
+  // keepalived certainly does not start if the boot loses such a fact.
   const isVital = (fact: BootFact): boolean =>
     fact.kind === 'keepalived' || (isNeededForStart(fact, model) && !mayWaitForInterfaces(model))
   const startsKeepalived: boolean =
-    !file.isFatal && !facts.some(each => each.effect === 'lost' && isVital(each))
-  const table = judgeTable(cluster, host, () => startsKeepalived && getsVips(rebooted))
+    !ofConfiguration.isFatal && !facts.some(each => each.effect === 'lost' && isVital(each))
+  const ofTable = judgeTable(cluster, host, () => startsKeepalived && getsVips(rebooted))
   return {
     concerns: sortConcerns([
-      ...file.concerns,
+      ...ofConfiguration.concerns,
       ...(answer === undefined ? [] : judgeLosses({ ...answer, facts }, rebooted, startsKeepalived)),
-      ...table.concerns,
+      ...ofTable.concerns,
       ...adviseOnLinks(facts, rebooted),
       ...judgeSilence(heard, host),
     ]),
-    changes: [...file.changes, ...facts.map(toChange), ...table.changes],
+    changes: [...ofConfiguration.changes, ...facts.map(toChange), ...ofTable.changes],
     unseen: (answer?.gaps ?? []).map(gap => ({ ...gap, subject: `${gap.subject} on ${host}` })),
     startsKeepalived,
   }
@@ -92,8 +93,8 @@ interface Rebooted {
 const kindsWithOneRemedy: readonly BootFact['kind'][] = ['setting', 'vip', 'mark', 'filter']
 
 /**
- * Reports what a boot does not restore, with one concern for each cause: a script that cannot run loses the VIP and its
- * settings together.
+ * Reports what a boot does not restore, with one concern for each cause: a script that cannot run loses the VIP and its settings.
+ * `obstacle` is that cause, such as a disabled unit. Firewall rules that exist only at `run time` are grouped by kind and tool.
  */
 function judgeLosses(answer: BootAnswer, rebooted: Rebooted, startsKeepalived: boolean): Concern[] {
   const unrestored = answer.facts.filter(({ effect }) => effect !== 'restored')
@@ -110,7 +111,10 @@ function judgeLosses(answer: BootAnswer, rebooted: Rebooted, startsKeepalived: b
   ).map(facts => judgeGroup(facts, facts.map(findImpact).find(Boolean), answer, rebooted))
 }
 
-/** Returns the concern for facts with one cause. `impact` describes how their loss affects clients, if it does. */
+/**
+ * Returns the concern for facts with one cause. `impact` describes how their loss affects clients, if it does.
+ * It is UNKNOWN if an unread source may restore them, CRITICAL for a certain loss with an impact, and otherwise WARNING.
+ */
 function judgeGroup(
   facts: NonEmpty<BootFact>,
   impact: string | undefined,
@@ -141,7 +145,7 @@ function judgeGroup(
   }
 }
 
-/** Advises a startup delay if VRRP uses a bond or a bridge, which is often up before it passes adverts. */
+/** Advises a startup delay, unless the file has one, if VRRP uses a bond or a bridge. It is often up before it passes adverts. */
 function* adviseOnLinks(facts: readonly BootFact[], { cluster, host, model }: Rebooted): Generator<Concern> {
   if (model === undefined || cluster.directors.length < 2 || model.global.delays !== undefined) return
   const link = facts.find(
@@ -167,7 +171,10 @@ function* adviseOnLinks(facts: readonly BootFact[], { cluster, host, model }: Re
 /** Describes how a loss affects clients. Returns undefined if health checks or the other directors keep them away from it. */
 type ImpactFinder = (fact: BootFact) => string | undefined
 
-/** Builds the `ImpactFinder` of a host. `all` are its facts. */
+/**
+ * Builds the `ImpactFinder` of a host. `all` are its facts: the impact of one loss depends on what else the boot restores.
+ * The `name` of a fact is a sysctl, an interface, an address, or what a `filter` opens the firewall for.
+ */
 function makeImpactFinder(
   all: readonly BootFact[],
   rebooted: Rebooted,
@@ -178,8 +185,8 @@ function makeImpactFinder(
   const mayReturn = ({ effect }: BootFact): boolean => effect !== 'lost'
   // Without its service, a real server fails its health checks.
   const getsClients: boolean = ofKind.service?.some(mayReturn) ?? true
-  const hasVip: boolean = ofKind.vip?.some(mayReturn) ?? false
-  const tunnels = new Set(ofKind.vip?.map(({ device }) => device))
+  const mayGetVipBack: boolean = ofKind.vip?.some(mayReturn) ?? false
+  const devicesOfVips = new Set(ofKind.vip?.map(({ device }) => device))
   const isDirector: boolean = ofKind.keepalived !== undefined
   const isRealServer: boolean =
     hasNamed(cluster.realServers, host) || findServerOn(host, cluster) !== undefined
@@ -189,11 +196,13 @@ function makeImpactFinder(
     if (kind === 'filter' && name === 'VRRP')
       return startsKeepalived ? 'it becomes a second MASTER' : undefined
     if (name.endsWith('.arp_ignore'))
-      return hasVip ? 'this host takes the VIP from the director by ARP' : undefined
+      return mayGetVipBack ? 'this host takes the VIP from the director by ARP' : undefined
+    // A real server needs the interface of its VIP, such as a tunnel, and its rp_filter setting to accept the packets of clients.
     const isOnPath: boolean =
-      (kind === 'interface' && tunnels.has(name)) || (name.endsWith('.rp_filter') && !isDirector)
+      (kind === 'interface' && devicesOfVips.has(name)) || (name.endsWith('.rp_filter') && !isDirector)
     if (kind === 'vip' || kind === 'gateway' || isOnPath)
       return getsClients ? `the clients that ${senders} there get no answer` : undefined
+    // A program on a director does not start, or cannot bind to a VIP that it lacks.
     const isProgram: boolean = (kind === 'service' && !isRealServer) || name.endsWith('.ip_nonlocal_bind')
     // keepalived does not notice these losses. A `filter` named `TCP 80 to 192.0.2.10` opens the firewall for clients.
     const isUnnoticed: boolean =
@@ -216,6 +225,7 @@ function mayWaitForInterfaces(model: Rebooted['model']): boolean {
   return model?.global.dynamicInterfaces !== false
 }
 
+/** True if keepalived tracks anything but interfaces, so that it may notice a program that has not started. */
 function tracksPrograms(model: Rebooted['model']): boolean {
   const { instances = [], syncGroups = [] } = model ?? {}
   return (

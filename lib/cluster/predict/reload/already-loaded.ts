@@ -19,11 +19,15 @@ import { aboutServices, checkDrift, makeGap, nameServices } from '../sentences.t
 import { listDoubts, listGaps } from './gaps.ts'
 import { isStopped, type PendingReload } from './pending.ts'
 
-/** True if keepalived runs, and has already loaded the new file. A comparison of `only the model` is too coarse to prove that. */
+/**
+ * True if keepalived runs, and has already loaded the new file: the `plan` has no edits, and the file has no new mistake.
+ * A comparison of `only the model` is too coarse to prove that. `source` is the director, and `loaded` its loaded configuration.
+ */
 export function isAlreadyLoaded(
   { plan, mistakes, loaded, source, host }: PendingReload,
   cluster: Cluster,
 ): boolean {
+  // If the mistakes of the loaded file are unknown, none counts as new.
   const hasNewMistake =
     loaded.mistakes !== undefined && mistakes.some(({ rule }) => findConfigRule(rule)?.state !== 'OK')
   return (
@@ -56,6 +60,7 @@ export function confirmAlreadyLoaded(pending: PendingReload, cluster: Cluster): 
   const check = inspect(`On ${host}, run`, 'check_ipvs_drift')
   if (table === undefined && hasServices && isLive)
     unseen.push(makeGap(`the IPVS table of ${host}`, 'its agent has not read it', check))
+  // A director describes its secrets only by checksums, and a local `file` is compared with those.
   if (source.description !== undefined && file !== undefined && hasChecksum(loaded.outline?.entries ?? []))
     unseen.push(makeGap('passwords and arguments of scripts', 'only short checksums of them are compared'))
   const question: WhatIfQuestion = { kind: 'reload', host }
@@ -65,12 +70,14 @@ export function confirmAlreadyLoaded(pending: PendingReload, cluster: Cluster): 
     concerns: [
       ...listDoubts(pending),
       ...(table ? judgeTable(pending, table) : []),
+      // listDoubts() has reported already if no log shows what this director has loaded (`load unseen`).
       ...judgeIdle(cluster).concerns.filter(
         ({ values }) => values?.reason !== 'load unseen' || values.director !== host,
       ),
       ...judgePresent([], cluster),
     ],
     changes: [],
+    // `waiting` is set if the files that are not loaded are the new ones.
     notes: source.next && !waiting ? [`the files on ${host} differ from ${what}, and are not loaded`] : [],
     unseen: [...unseen, ...listGeneralGaps(cluster)],
   })
@@ -99,7 +106,9 @@ function* judgeTable({ host, plan, loaded }: PendingReload, table: readonly Tabl
 }
 
 /**
- * True if the kernel has a virtual server otherwise than its block says. A member without `real` is not a configured real server.
+ * True if the kernel has a virtual server otherwise than its block says. With ha_suspend, a missing one does not count.
+ * A member without `real` is not a configured real server, and one without `weight` is not in the table.
+ * A weight only counts if it is known that no health check changes it (`dynamicWeight`).
  */
 function differsFromFile({ block, isMissing, scheduler, members }: SimulatedPool): boolean {
   if (isMissing) return !block.haSuspend

@@ -45,13 +45,15 @@ export function* listDoubts({
  */
 export function* listGaps({ host, plan, loaded, next, waiting, source }: PendingReload): Generator<Gap> {
   const checkThere = fix(`Copy the file to ${host}, and run there`, 'check_keepalived_config -f FILE')
-  const used = new Set(namesOf(loaded.whole?.interfaces ?? []))
-  const areKnown = (source.description?.edited ?? source.description)?.interfaces !== undefined
-  const devices = [...new Set(namesOf(next.whole?.interfaces ?? [])).difference(used)]
-  const replaced = plan.services.filter(({ before }) => before !== undefined && isReplacedBySorry(before))
-  if (replaced.length > 0)
+  const loadedInterfaces = new Set(namesOf(loaded.whole?.interfaces ?? []))
+  const areHostInterfacesKnown = (source.description?.edited ?? source.description)?.interfaces !== undefined
+  const newInterfaces = [...new Set(namesOf(next.whole?.interfaces ?? [])).difference(loadedInterfaces)]
+  const withSorryServer = plan.services.filter(
+    ({ before }) => before !== undefined && isReplacedBySorry(before),
+  )
+  if (withSorryServer.length > 0)
     yield makeGap(
-      `the real servers of ${nameServices(replaced)} on ${host}`,
+      `the real servers of ${nameServices(withSorryServer)} on ${host}`,
       'the table only shows the sorry server, so the prediction assumes that they are down',
     )
   if (plan.compared === 'not the virtual servers')
@@ -60,9 +62,10 @@ export function* listGaps({ host, plan, loaded, next, waiting, source }: Pending
       'they do not fit into its description',
       fix('Use --files-only with a copy of the loaded file'),
     )
-  if (!areKnown && devices.length > 0)
+  // Without the list of the director's interfaces, nothing shows that it has the new ones.
+  if (!areHostInterfacesKnown && newInterfaces.length > 0)
     yield makeGap(
-      `whether ${host} has ${joinWords(devices, 3)}`,
+      `whether ${host} has ${joinWords(newInterfaces, 3)}`,
       'keepalived ends if an interface is missing',
       checkThere,
     )
@@ -79,7 +82,10 @@ export function* listGaps({ host, plan, loaded, next, waiting, source }: Pending
     )
 }
 
-/** Reports new scripts that cannot run. The agent checks the files on its disk, so it knows their scripts before the reload. */
+/**
+ * Reports scripts that cannot run, if the edits add or change one. The agent only checks the files on its disk,
+ * so this needs the new file to be there already (`waiting`).
+ */
 export function judgeScripts({ host, plan, waiting }: PendingReload, { problems }: Cluster): Concern[] {
   if (waiting === undefined || !hasNew(plan.edits, scriptKeyword)) return []
   return problems
@@ -96,7 +102,10 @@ export function judgeScripts({ host, plan, waiting }: PendingReload, { problems 
     }))
 }
 
-/** True if an edit adds or changes a line with this keyword, or a line of a list with this keyword. */
+/**
+ * True if an edit adds or changes a line with this keyword, or a line of a list with this keyword.
+ * `after` are the new lines and `within` their blocks, each as `[keyword, value, …]`. A line of a list has an empty keyword.
+ */
 function hasNew(edits: readonly Edit[], keyword: RegExp): boolean {
   return edits.some(
     ({ within, after }) =>

@@ -56,7 +56,10 @@ export function listTrials(pending: PendingReload): HealthCheckTrial[] {
   )
 }
 
-/** Sorts the real servers by their trials. One only counts as passed if all its trials have passed on the director itself. */
+/**
+ * Sorts the real servers into failed, passed and unknown (`gaps`). A failure on the director is preferred to one on this host.
+ * An address only counts as passed if all trials of a real server have passed on the director, and none with this address fails.
+ */
 export function summarizeTrials(
   trials: readonly (HealthCheckTrial & { readonly result: TrialResult })[],
   { host, file }: PendingReload,
@@ -89,8 +92,8 @@ export function summarizeTrials(
 }
 
 /**
- * Returns a function that restores the request (`question`) of a health check, which the plan lacks. A local file has it
- * (`whole`).
+ * Returns a function that restores the request (`question`) of a health check, which the plan lacks.
+ * A file that was read on this host has it: `whole` is its model with the secrets, and has the checks in the same order.
  * From a description, it guesses one page with a usual status, and accepts the guess if its checksum equals `edition`.
  * A path that ends in `?` has lost a possibly secret part, and cannot be restored.
  */
@@ -100,13 +103,13 @@ function completeCheckers({
   const list = ({ virtualServers }: typeof model) =>
     virtualServers.flatMap(server => server.realServers.flatMap(({ checkers }) => checkers))
   const originals = whole === undefined ? [] : list(whole)
-  const known = new Map(list(model).map((each, at) => [each, originals[at]]))
+  const originalOf = new Map(list(model).map((each, at) => [each, originals[at]]))
   const guess = (checker: KnownChecker, status: CheckerUrl['status']): KnownChecker => {
     const pages = [{ path: checker.subject ?? '', host: checker.virtualHost, status }]
     return { ...checker, question: { kind: 'http', protocol: '1.0', pages } }
   }
   return checker =>
-    known.get(checker) ??
+    originalOf.get(checker) ??
     [guess(checker, [[200, 299]]), guess(checker, [[200, 200]])].find(
       knownChecker =>
         checker.pageCount === 1 &&
@@ -138,6 +141,7 @@ export function findOwnResult(
   const found = problems
     .filter(problem => waiting && problem.host === host && problem.check === 'check_ipvs_drift')
     .find(
+      // The problem is about this server alone, names a `failure`, and counts no server as `passing`.
       ({ about, values }) =>
         values.failure !== undefined && values.passing === undefined && about.realServers?.join() === address,
     )

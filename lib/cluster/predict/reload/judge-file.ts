@@ -52,6 +52,7 @@ export function judgeRejection(
       })),
     ]
   }
+  // The result is `strict` or `test fails`. `testFailure` is the first reason why `keepalived -t` fails.
   const cause = fatal[0] ?? testFailure
   if (cause === undefined) return []
   if (plan.result === 'strict') {
@@ -62,7 +63,10 @@ export function judgeRejection(
   return [{ ...refusal, ...explain(cause, host), text: `${text}. Its next start may fail too`, because }]
 }
 
-/** Reports the new mistakes of a file that keepalived loads all the same. */
+/**
+ * Reports the new mistakes of a file that keepalived loads all the same. judgeRejection() reports the fatal ones.
+ * If the mistakes of the loaded file are unknown, `mistakes` has all of the new file, so the text does not call them new.
+ */
 export function judgeMistakes({ host, loaded, mistakes }: PendingReload): Concern[] {
   return mistakes.flatMap((mistake): Concern | [] => {
     const rule = findConfigRule(mistake.rule)

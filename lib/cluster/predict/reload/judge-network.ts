@@ -1,4 +1,7 @@
-/** Judges whether the network of a director provides what its new file needs. */
+/**
+ * Judges whether the network of a director provides what its new file (`next`) needs.
+ * A service of the `plan` without `before` is new. `isActive` is true if this director has the clients of a service.
+ */
 
 import { addressesOf, familyOf, isLoopbackAddress } from '@lvs/host/addresses'
 import { groupAlike } from '@lvs/host/data'
@@ -22,14 +25,15 @@ export function judgeNewAddresses(
   { settings, vips }: Cluster,
 ): Concern[] {
   const { instances } = next.model
-  const own: string[] = addressesOf(settings.listOwnSubnets(host))
-  // Another program or a script may add the address.
-  if (own.length === 0 || instances.length === 0 || findScript(instances) !== undefined) return []
+  const ownAddresses: string[] = addressesOf(settings.listOwnSubnets(host))
+  // Skip a director whose addresses are unknown. Without instances, or with a notify script, something else may add the address.
+  if (ownAddresses.length === 0 || instances.length === 0 || findScript(instances) !== undefined) return []
   if (next.outline?.entries.some(([keyword]) => keyword === 'static_ipaddress')) return []
-  const moved = addressesOf([...vips, ...instances.flatMap(instance => instance.vips)])
-  const known = new Set<string | undefined>([undefined, ...own, ...moved])
+  const allVips = addressesOf([...vips, ...instances.flatMap(instance => instance.vips)])
+  // `undefined` is the VIP of a firewall mark, which is skipped.
+  const availableAddresses = new Set<string | undefined>([undefined, ...ownAddresses, ...allVips])
   const services = plan.services.filter(
-    service => !service.before && !known.has(service.vip) && isActive(service),
+    service => !service.before && !availableAddresses.has(service.vip) && isActive(service),
   )
   if (services.length === 0) return []
   const about = aboutServices(services, host)
@@ -76,6 +80,7 @@ export function judgeNewMethods(
   })
 }
 
+/** Returns why the director cannot forward to a server. Returns undefined if it can, or if its settings are unknown. */
 function findObstacle(
   { address, method }: NewServer,
   host: string,
@@ -95,6 +100,7 @@ function findObstacle(
       actions: setOnDirectors([[forwarding, 1]]),
     }
   if (method !== 'DR' || isLoopbackAddress(address) || settings.findOwnSubnet(host, address)) return undefined
+  // With DR, the server is outside the own subnets. It is behind a router if each route that leads to it has a next hop (`via`).
   const routes = settings
     .list(host, 'route')
     .filter(
@@ -112,8 +118,8 @@ function findObstacle(
 const igmpReports: string = 'net.ipv4.igmp_link_local_mcast_reports'
 
 /**
- * Warns if a reload makes a standby send IGMP with the virtual MAC.
- * A switch sends the frames for that MAC to the port that has used it last, until the next advert of the VIP owner.
+ * Warns if a reload makes a standby send IGMP with the virtual MAC. `igmpSenders` are the instances whose reports would pass
+ * its firewall. A switch sends the frames for that MAC to the port that has used it last, until the next advert of the VIP owner.
  */
 export function judgeVirtualMacs(
   host: string,
@@ -150,7 +156,7 @@ export function listUntriedVirtualMacs(
   return [makeGap(subject, 'its agent has not read the whole firewall')]
 }
 
-/** Returns the VIPs of these instances that another director holds. */
+/** Returns the VIPs of these instances that another director holds. Empty if the sysctl turns the reports of `host` off. */
 function listDivertedVips(
   instances: readonly string[],
   host: string,

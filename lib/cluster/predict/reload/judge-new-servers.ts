@@ -31,7 +31,7 @@ type Group = readonly [Readiness, ...Readiness[]]
 
 /**
  * Returns concerns for the problems of the new servers, and for those whose readiness is unknown (`doubt`).
- * With files alone, no host was asked, so such a doubt is only a gap.
+ * A host with a harmful problem needs no doubt besides. With files alone, no host was asked, so a doubt is only a gap.
  */
 export function judgeNewServers(
   all: readonly Readiness[],
@@ -53,6 +53,7 @@ function isHarmful({ state, clients }: SentProblem): boolean {
   return state === 'CRITICAL' || clients === 'some fail' || clients === 'all fail'
 }
 
+/** Returns one concern for each problem of a host. It is CRITICAL if it affects clients, and they go there at once. */
 function judgeProblems(all: readonly Readiness[], director: ReloadingDirector): Concern[] {
   const found = all.flatMap(({ server, name, problems }) =>
     problems.map(problem => ({ server, name, problem, delay: describePrecondition(server, director) })),
@@ -86,6 +87,7 @@ function describePrecondition(
   const { real, isSorry } = member
   if (!isActive(service)) return `after a failover to ${host}, `
   if (isSorry) return isServing(member) ? '' : 'when the real servers fail, '
+  // With alpha, a server that has failed its new health check in a trial gets no clients until it passes.
   const waits: boolean =
     real?.checkers.some(({ alpha }) => alpha) === true && health?.failures.has(real) === true
   return waits || !isServing(member) ? 'when its health check passes, ' : ''
@@ -151,6 +153,7 @@ function describeUnseen(group: Group): string {
   return `whether ${name} ${parts.join(', and ')}`
 }
 
+/** Advises how to check a host. If it is a director with the VIP (`isMaster`), a check does not show what it has as standby. */
 function adviseCheck(group: Group): Action {
   if (group.some(({ isMaster }) => isMaster))
     return elsewhere(

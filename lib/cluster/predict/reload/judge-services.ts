@@ -1,4 +1,8 @@
-/** Judges what a reload does to the clients of the virtual servers. */
+/**
+ * Judges what a reload does to the clients of the virtual servers.
+ * `health` has the results of trying the new health checks: `failures` by real server, and the addresses that have `passed`.
+ * A server has `entries` in the connection table, also for ended connections. `open` counts the established ones, if known.
+ */
 
 import { ownConnections } from '@lvs/balancers/ipvs'
 import { groupAlike, type LineMark } from '@lvs/host/data'
@@ -139,6 +143,7 @@ export function hasClients(pool: SimulatedPool): boolean {
   return countUse(pool.members) > 0 || countEntries(pool) > ofChecks
 }
 
+/** Reports a virtual server that the new file removes, on the director with its clients, unless it has no connection entry. */
 function* judgeRemoval(service: ServicePlan, { isActive, isLive, host }: ReloadContext): SharedConcerns {
   const { before, after } = service
   if (before === undefined || after !== undefined) return
@@ -153,15 +158,21 @@ function* judgeRemoval(service: ServicePlan, { isActive, isLive, host }: ReloadC
   yield { rule: 'service-would-be-removed', state: isUsed ? 'CRITICAL' : 'WARNING', describe }
 }
 
+/**
+ * Reports a bad outcome that a service did not have before, such as no server or the sorry server, or else a lost quorum.
+ * `quorum` is only set if it is lost: by the reload itself, or when the failing health checks have run.
+ */
 function* judgeOutcome(service: ServicePlan, context: ReloadContext): SharedConcerns {
   const { before, after } = service
   if (after === undefined) return
-  const { pool, quorum: later } = applyFailingChecks(after, context)
-  const quorum = service.quorum ?? later
+  const { pool, quorum: quorumAfterChecks } = applyFailingChecks(after, context)
+  const quorum = service.quorum ?? quorumAfterChecks
   const { outcome } = predictOutcome(pool)
-  const isNew = before === undefined || predictOutcome(before).outcome !== outcome || outcome === 'unknown'
-  const impact = isNew && outcome in impacts ? impacts[outcome as keyof typeof impacts] : undefined
+  const isNewOutcome =
+    before === undefined || predictOutcome(before).outcome !== outcome || outcome === 'unknown'
+  const impact = isNewOutcome && outcome in impacts ? impacts[outcome as keyof typeof impacts] : undefined
   if (impact === undefined && (quorum === undefined || outcome !== 'served')) return
+  // The scheduler if its hash meets weight 0, or else the quorum if some weight remains.
   const cause =
     outcome === 'some refused' || outcome === 'unknown' ? pool.scheduler : quorum?.weight ? quorum : undefined
   const [because, action] = explainImpact(cause, outcome !== 'unknown')
@@ -200,7 +211,7 @@ function explainImpact(
 /** The approximate seconds that a failover takes. A longer wait for the first health check is CRITICAL. */
 const failoverSeconds = 5
 
-/** Reports the outage if all real servers are new and have alpha. They wait for their first check, but the old ones go at once. */
+/** Reports the outage if all real servers are new and have alpha. They wait for their first check; the old ones go at once. */
 function* judgeAdmission(service: ServicePlan, { isActive }: ReloadContext): SharedConcerns {
   const { before, after, servers } = service
   const members = servers.filter(isServing)
@@ -221,9 +232,10 @@ function* judgeAdmission(service: ServicePlan, { isActive }: ReloadContext): Sha
 
 /** Warns about the open connections of the real servers that the reload removes. */
 function* judgeDeparture(service: ServicePlan, { isActive, isLive }: ReloadContext): SharedConcerns {
-  // A UDP flow is never established.
+  // A UDP flow is never established, so all its entries count. DNS is left out, because resolvers use a new port for each query.
   const isUdp = service.before !== undefined && hasFlows(service.before) && !isDnsServiceKey(service.key)
   const removed = isUdp ? service.removed.map(server => ({ ...server, open: undefined })) : service.removed
+  // Without the table, each server that gets clients may have connections.
   const members = removed.filter(server => (isLive ? (server.open ?? server.entries) > 0 : isServing(server)))
   if (members.length === 0 || !isActive(service)) return
   const describe = ({ services, servers, members: all }: Group) => ({
@@ -260,13 +272,17 @@ function* judgeReturn(service: ServicePlan, { isActive, health }: ReloadContext)
   yield { rule: 'dead-server-would-return', state: 'WARNING', kind: isCertain, members, mark, describe }
 }
 
-/** Reports the real servers whose new health check has failed in a trial. */
+/**
+ * Reports the real servers whose new health check has failed in a trial. One that is down and stays down is skipped.
+ * It is CRITICAL if the trial ran on the director, and the server gets clients of an existing service before its first check.
+ */
 function* judgeHealth(service: ServicePlan, { isActive, health, host }: ReloadContext): SharedConcerns {
   for (const member of service.servers) {
     const { real, isNew, returns, untried } = member
     const failure = health.failures.get(real)
     if (failure === undefined || (!member.isAlive && returns === undefined)) continue
     const { text, isFromDirector } = failure
+    // keepalived uses a new server without alpha at once, and a failed one if the reload forgets its failure (`returns`).
     const isUsedUnchecked = (isNew && !hasAlpha(member)) || returns === 'surely'
     const isAffecting =
       isUsedUnchecked && isServing(member) && isActive(service) && service.before !== undefined
@@ -288,8 +304,8 @@ function* judgeHealth(service: ServicePlan, { isActive, health, host }: ReloadCo
 }
 
 /**
- * Reports changes that were made with ipvsadm.
- * A reload compares two files, so it neither knows nor repairs what differs in the kernel.
+ * Reports changes that were made with ipvsadm. A reload compares two files, so it neither knows nor repairs the kernel.
+ * `byHand` says whether a changed weight is kept or undone. `strangers` were added by hand, and `isMissing` was removed by hand.
  */
 function* judgeManualChanges(
   { after, servers, strangers }: ServicePlan,

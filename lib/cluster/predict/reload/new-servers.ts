@@ -62,7 +62,10 @@ interface UsedServer {
   readonly vip: string | undefined
 }
 
-/** Lists the servers that get new clients after a reload. `named` are the services of the site file. */
+/**
+ * Lists the servers that get new clients after a reload. `named` are the services of the site file.
+ * `before` and `after` of a service are its pool with the loaded and with the new file. `source` is the director that reloads.
+ */
 export function listNewServers(
   pending: PendingReload,
   cluster: Cluster,
@@ -70,14 +73,15 @@ export function listNewServers(
 ): NewServer[] {
   const { plan, next, source } = pending
   const used = Map.groupBy(listUsedServers(cluster), ({ address, method }) => `${method} ${address}`)
-  const own: string[] = listAddresses(source)
+  const ownAddresses: string[] = listAddresses(source)
   return plan.services.flatMap(({ key, vip, before, after }) => {
     const members: SimulatedServer[] = after === undefined ? [] : listNewMembers(after, before, pending)
     if (after === undefined || members.length === 0) return []
-    const known = vip === undefined ? cluster.services.find(service => service.key === key) : undefined
-    const { address = known?.vip, port = known?.port } = named[toSiteKey(key)] ?? {}
+    // A firewall mark has no `vip`. Its address and port come from the site file, or else from the model, or else from a guess.
+    const markService = vip === undefined ? cluster.services.find(service => service.key === key) : undefined
+    const { address = markService?.vip, port = markService?.port } = named[toSiteKey(key)] ?? {}
     const vips: string[] = [vip ?? address ?? guessVips(key, next.model)].flat()
-    const protocol = known?.isUdpMark ? 'UDP' : 'TCP'
+    const protocol = markService?.isUdpMark ? 'UDP' : 'TCP'
     const markPorts: ServicePort[] = vip === undefined && port !== undefined ? [{ protocol, port }] : []
     return members.flatMap((member): NewServer | [] => {
       const entry: Entry | undefined = findEntry(member, after)
@@ -97,7 +101,7 @@ export function listNewServers(
         gateways: method === 'NAT' ? listGateways(key, address, next.model, cluster) : [],
         tunnel: method === 'TUN' ? findTunnel(member, after, pending) : undefined,
         servesAlready: !isRetunnelled && (used.get(`${method} ${address}`) ?? []).some(isSame),
-        isLocal: own.includes(address) || isLoopbackAddress(address),
+        isLocal: ownAddresses.includes(address) || isLoopbackAddress(address),
       }
     })
   })
@@ -109,6 +113,7 @@ function listNewMembers(
   before: SimulatedPool | undefined,
   pending: PendingReload,
 ): SimulatedServer[] {
+  // The port only makes a server new with NAT: DR and TUN do not change it.
   const identify = (member: SimulatedServer, pool: SimulatedPool): string => {
     const { method, port } = findEntry(member, pool) ?? {}
     return `${member.address} ${method} ${method === 'NAT' && port} ${member.isSorry}`
@@ -116,16 +121,18 @@ function listNewMembers(
   // Without inhibit_on_failure, weight 0 in the table means that somebody has drained the server with ipvsadm.
   const hadClients = (member: SimulatedServer): boolean =>
     mayGetClients(member) && !(member.weight === 0 && member.real?.inhibitOnFailure === false)
-  const old = new Set(before?.members.filter(hadClients).map(member => identify(member, before)))
+  const earlierServers = new Set(before?.members.filter(hadClients).map(member => identify(member, before)))
   const drained = new Set(before?.members.flatMap(member => (member.weight === 0 ? member.address : [])))
   return after.members.filter(member => {
     const entry: Entry | undefined = findEntry(member, after)
     if (entry === undefined || !mayGetClients(member)) return false
+    // A real server that has weight 0 in the table before and after the reload gets no clients.
     if (member.real !== undefined && member.weight === 0 && drained.has(member.address)) return false
-    return !old.has(identify(member, after)) || changesTunnel(entry, after, pending)
+    return !earlierServers.has(identify(member, after)) || changesTunnel(entry, after, pending)
   })
 }
 
+/** True for a sorry server, and for a real server to which the file gives a weight. `real` is its entry in the file. */
 function mayGetClients({ real, isSorry }: SimulatedServer): boolean {
   return isSorry ?? (real !== undefined && real.weight > 0)
 }
@@ -134,7 +141,10 @@ function findEntry({ real, isSorry }: SimulatedServer, { block }: SimulatedPool)
   return isSorry ? block.sorryServer : real
 }
 
-/** True if an edit changes the tunnel of a server. A description lacks the type of a tunnel, so only the edited line shows that. */
+/**
+ * True if an edit changes the tunnel of a server. A description lacks the type of a tunnel, so only the edited line shows that:
+ * lb_kind or lvs_method, in the virtual server itself or in this real server. An entry is `[keyword, value, checksum, block]`.
+ */
 function changesTunnel(
   { address, method }: Entry,
   { block }: SimulatedPool,
@@ -175,7 +185,7 @@ function familyOfMark(key: string): 4 | 6 {
   return key.endsWith(' IPv6') ? 6 : 4
 }
 
-/** Guesses the VIPs of a firewall mark, which only the firewall names. They are usually those that no other virtual server uses. */
+/** Guesses the VIPs of a firewall mark, which only the firewall names. They are usually those without a virtual server. */
 function guessVips(key: string, model: DescribedModel): string[] {
   const all: string[] = model.instances
     .flatMap(({ vips }) => vips)
@@ -200,14 +210,15 @@ function listAddresses({ addresses, description }: PendingReload['source']): str
   return [...addresses, ...(description?.addresses ?? [])]
 }
 
-/** Lists the servers that get clients from an active director. The table of a standby proves nothing, because it has no clients. */
+/** Lists the servers that get clients from an active director. The table of a standby proves nothing: it has no clients. */
 export function listUsedServers(cluster: Cluster): UsedServer[] {
   const markVips = new Map(cluster.services.map(({ key, vip }) => [key, vip]))
   return cluster.situation.directors.flatMap(director => {
     const held = new Set(listHeld(cluster, director.name))
-    const moved = new Set(listVipAddresses(director.model.instances))
+    const vrrpVips = new Set(listVipAddresses(director.model.instances))
+    // For an address that no instance has, any MASTER may have the clients, and so may a director without VIPs.
     const isActive = (vip = ''): boolean =>
-      moved.has(vip) ? held.has(vip) : held.size > 0 || moved.size === 0
+      vrrpVips.has(vip) ? held.has(vip) : held.size > 0 || vrrpVips.size === 0
     return listServing(director)
       .map(server => ({ ...server, vip: parseKey(server.key)?.host ?? markVips.get(server.key) }))
       .filter(({ vip }) => isActive(vip))

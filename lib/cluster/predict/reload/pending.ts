@@ -60,8 +60,9 @@ export interface Files {
 }
 
 /**
- * Finds the loaded and the new configuration of `source`, and compares them. If one is unknown, it returns the reason.
- * `description.edited` describes the files on disk while keepalived uses older ones.
+ * Finds the loaded and the new configuration of the director `source`, and compares them. If one is unknown, it returns why.
+ * The loaded one is the `description` that the director has sent, or else a copy. The new one is the given file, or else the
+ * files on its disk. `description.edited` describes those while keepalived uses older ones.
  */
 export function findPending(
   request: ReloadRequest,
@@ -90,6 +91,7 @@ export function findPending(
   if (unreadPart !== undefined)
     return makeUnpredictable(unreadPart.text, unreadPart.actions, undefined, unreadPart.place)
   const compared = compareSides(loaded, next, findSimulated(cluster.situation, host))
+  // keepalived has not loaded its files, and no earlier description was saved. So `loaded` is really the files on disk.
   if (description?.loaded === 'no' && description.edited === undefined) {
     const isNewFileOnDirector = compared.plan.edits.length === 0
     const what = isNewFileOnDirector

@@ -68,7 +68,10 @@ function reportUnpredictable({ host, concern, mistakes = [] }: UnpredictableRelo
   return makePrediction({ kind: 'reload', host }, { outcome: concern.text, concerns: [...fatal, concern] })
 }
 
-/** Predicts the reloads in their best order. `others` are the directors that keep their files. */
+/**
+ * Predicts the reloads in their best order, one prediction (`played`) for each. `others` are the directors that keep their files.
+ * The last prediction also gets the steps, the notes, and the concerns about failures that end worse afterwards.
+ */
 function predictSequence(
   reloads: readonly PlannedReload[],
   cluster: Cluster,
@@ -79,19 +82,23 @@ function predictSequence(
   if (best === undefined || last === undefined) return []
   // A detour stops the standbys first, if each order of plain reloads would cause a split brain.
   const detour = findDetour(best, cluster)
-  const isUsable = isAllowed(best)
-  const isLoaded = best.played.every(({ changes = [] }) =>
+  // Allowed: the state is OK or WARNING.
+  const isOrderAllowed = isAllowed(best)
+  const isNoneRefused = best.played.every(({ changes = [] }) =>
     changes.every(({ effect }) => effect !== 'refused'),
   )
-  const isCorrect = best.concerns.every(({ rule }) => rule !== 'file-has-mistake')
-  const end = detour?.last ?? (isUsable && isLoaded ? last : undefined)
-  const later = end === undefined ? [] : judgeLaterFailures(cluster, end.after, others.length > 0)
-  const isMismatch = later.length > 0 || last.concerns.some(isSplit)
+  const hasNoMistake = best.concerns.every(({ rule }) => rule !== 'file-has-mistake')
+  const finalPrediction = detour?.last ?? (isOrderAllowed && isNoneRefused ? last : undefined)
+  const worseFailures =
+    finalPrediction === undefined ? [] : judgeLaterFailures(cluster, finalPrediction.after, others.length > 0)
+  // These concerns suggest that the new file does not fit the files of the other directors.
+  const isMismatch = worseFailures.length > 0 || last.concerns.some(isSplit)
   const addAll = others.map(other => `--reload ${other}=FILE`).join(' ')
   const notes = describeOrder(best, detour !== undefined)
   if (isMismatch && others.length > 0)
     notes.push(`${withVerb(others, 'keeps its', 'keep their')} file. To change all directors, add ${addAll}`)
-  const steps = detour?.steps ?? (isUsable && isLoaded && isCorrect ? listSteps(best, cluster) : undefined)
+  const steps =
+    detour?.steps ?? (isOrderAllowed && isNoneRefused && hasNoMistake ? listSteps(best, cluster) : undefined)
   const advise = (concern: Concern) =>
     detour && isSplit(concern) ? { ...concern, actions: [detour.action], location: undefined } : concern
   return best.played.map(played => {
@@ -99,7 +106,7 @@ function predictSequence(
     if (played !== last) return { ...played, concerns }
     return {
       ...last,
-      concerns: sortConcerns([...concerns, ...later]),
+      concerns: sortConcerns([...concerns, ...worseFailures]),
       notes: [...last.notes, ...notes],
       steps,
     }
@@ -126,15 +133,17 @@ function describeOrder(best: Sequence, hasDetour: boolean): string[] {
  * Every change begins that way, so a slight difference is then only advice.
  */
 function judgeLaterFailures(cluster: Cluster, after: SimulatedCluster, isPartial: boolean): Concern[] {
-  const now = new Map(
+  const beforeReloads = new Map(
     predictFailures(cluster).map(prediction => [JSON.stringify(prediction.question), prediction]),
   )
   const worse = predictFailures({ ...cluster, situation: after }).flatMap(prediction => {
-    const before = now.get(JSON.stringify(prediction.question))
+    const before = beforeReloads.get(JSON.stringify(prediction.question))
     // If the result before the reloads is unknown, and not just at one hop, nothing shows that it gets worse.
     const isUnknownOverall = ({ state, values }: Concern) => state === 'UNKNOWN' && values?.hop === undefined
     if (before !== undefined && stateOf(before) === 'UNKNOWN' && before.concerns.some(isUnknownOverall))
       return []
+    // A concern is new unless the same failure had its rule before, with a state at least as bad. A lower severity is worse.
+    // For a failure that only exists with the new files, a concern counts unless the cluster is built that way (`isByDesign`).
     const isNew = ({ rule, state, isByDesign }: Concern) =>
       before === undefined
         ? !isByDesign
@@ -174,7 +183,7 @@ const maxPermuted = 3
 function rankOrders(reloads: readonly PlannedReload[], cluster: Cluster): Sequence[] {
   const sorted = reloads.toSorted((one, other) => compareHeld(one, other, cluster))
   const orders = sorted.length > maxPermuted ? [sorted, sorted.toReversed()] : permute(sorted)
-  return orders.map(order => playOrder(order, cluster)).toSorted(compare)
+  return orders.map(order => playOrder(order, cluster)).toSorted(compareSequences)
 }
 
 function compareHeld(one: PlannedReload, other: PlannedReload, cluster: Cluster): number {
@@ -196,15 +205,16 @@ function playOrder(reloads: readonly PlannedReload[], cluster: Cluster): Sequenc
   return { reloads, played, concerns: played.flatMap(({ concerns }) => concerns) }
 }
 
-function compare(one: Sequence, other: Sequence): number {
+/** Sorts the better state first (it has the higher severity number), and then the order with fewer moves or outages of VIPs. */
+function compareSequences(one: Sequence, other: Sequence): number {
   const countMoves = ({ played }: Sequence) =>
     played.flatMap(({ vips }) => vips.filter(vip => hasMoved(vip) || vip.vacant)).length
   return severity(stateOf(other)) - severity(stateOf(one)) || countMoves(one) - countMoves(other)
 }
 
 /**
- * Finds a safe procedure if the directors would reject each other's adverts between the reloads: only one of them runs in
- * the meantime.
+ * Finds a safe procedure if the directors would reject each other's adverts between the reloads: stop the standbys, reload
+ * the director with the most VIPs, and start the standbys. A split brain after the last reload is no reason for it.
  */
 function findDetour(
   { reloads, played }: Sequence,
@@ -241,6 +251,7 @@ function listSteps({ reloads }: Sequence, cluster: Cluster): WorkStep[] {
   return finishSteps(steps, reloads, cluster)
 }
 
+/** Puts a downtime before the steps, and a confirmation after them. Files alone or a saved snapshot cannot confirm a reload. */
 function finishSteps(
   steps: readonly Omit<WorkStep, 'status'>[],
   reloads: readonly PlannedReload[],
@@ -255,6 +266,7 @@ function finishSteps(
   ]
 }
 
+/** Returns the step for one director. It installs the `file` of this host too, unless that is there already (`waiting`). */
 function command(
   verb: 'stop' | 'start' | 'reload',
   { host, file, waiting }: PlannedReload,

@@ -1,6 +1,7 @@
 /**
  * Decides from the results of check_lvs_realserver whether a new server is ready.
- * By NRPE, these results may be about other services too.
+ * By NRPE, these results may be about other services too. `observed.checked` says which VIPs and ports a result covers.
+ * `vips` of a server is the VIP of its service, or all that a firewall mark may stand for. `isLocal`: it is the director itself.
  */
 
 import type { CheckedVip, ObservedFacts } from '@lvs/checks/facts'
@@ -61,6 +62,7 @@ export interface Readiness {
 
 /**
  * Decides whether a new server is ready: it has the VIP, or with NAT a return path, and a program on each port.
+ * It collects the problems of its service, adds what the host lacks, and then finds out what the results leave in doubt.
  * `working` are the results of other servers behind NAT whose clients get responses.
  */
 export function findReadiness(
@@ -75,21 +77,23 @@ export function findReadiness(
     server,
     evidence,
   )
-  const path = server.method === 'NAT' ? judgeReturnPath(server, results, found, working) : undefined
+  const returnPath = server.method === 'NAT' ? judgeReturnPath(server, results, found, working) : undefined
+  // Skip what the check has reported itself. Its rule `drained` stands for a missing VIP and a stopped service together.
   const absent: SentProblem[] = judgeAbsence(server, evidence).filter(
     ({ rule }) => !found.some(each => each.rule === rule || each.rule === 'drained'),
   )
-  const all = [...absent, ...(path?.problems ?? found)].map(each => doubtGuessedVip(each, server))
+  const all = [...absent, ...(returnPath?.problems ?? found)].map(each => doubtGuessedVip(each, server))
   const problems = all.filter(({ state }) => state === 'WARNING' || state === 'CRITICAL')
-  const unknown: string | undefined = all.find(({ state }) => state === 'UNKNOWN')?.text
-  const unseen: string | undefined = unknown ?? findUnchecked(server, results, evidence) ?? path?.doubt
+  const unknownProblem: string | undefined = all.find(({ state }) => state === 'UNKNOWN')?.text
+  const whyUnchecked: string | undefined =
+    unknownProblem ?? findUnchecked(server, results, evidence) ?? returnPath?.doubt
   // A server that already gets such clients, or is the director itself, needs no proof of its VIP or return path.
-  const isProven: boolean = server.servesAlready || server.isLocal
-  const doubt = (isProven ? undefined : unseen) ?? doubtPorts(server, evidence)
-  const known = { server, name, problems, isMaster: holdsVip(server, evidence) }
-  if (doubt !== undefined) return isConfirmed ? { ...known, proof: 'user' } : { ...known, doubt }
+  const needsNoProof: boolean = server.servesAlready || server.isLocal
+  const doubt = (needsNoProof ? undefined : whyUnchecked) ?? doubtPorts(server, evidence)
+  const readiness = { server, name, problems, isMaster: holdsVip(server, evidence) }
+  if (doubt !== undefined) return isConfirmed ? { ...readiness, proof: 'user' } : { ...readiness, doubt }
   // For the director itself, isAbout() keeps only a part of the results, so they are no proof.
-  return unseen === undefined && !server.isLocal ? { ...known, proof: 'agent' } : known
+  return whyUnchecked === undefined && !server.isLocal ? { ...readiness, proof: 'agent' } : readiness
 }
 
 function holdsVip({ method, vips }: NewServer, { held }: NewServerEvidence): boolean {
@@ -108,11 +112,13 @@ function isAbout(server: NewServer, problem: SentProblem, result: CheckResult): 
   const { method, vips, ports, isLocal } = server
   const { about = {}, values = {} } = problem
   const rule = problem.rule as RuleId
+  // For the director itself, only a missing socket counts.
   if (isLocal && !hasTrait(rule, 'no socket')) return false
   if (breaksGateway(problem) && (values.family ?? familyOf(server.address)) !== familyOf(server.address))
     return false
   const named: readonly string[] | undefined = values.vip === undefined ? about.vips : [`${values.vip}`]
   if (method !== 'NAT' && named?.some(vip => vips.includes(vip)) === false) return false
+  // A problem of the program or the firewall must also match a port: by its services, its ports, or else all that were checked.
   if (!hasTrait(rule, 'of program') && !rule.startsWith('firewall')) return true
   const keys: string[] = vips.flatMap(vip => ports.map(port => keyOfService(vip, port)))
   if (about.services !== undefined) return about.services.some(key => keys.includes(key))
@@ -164,6 +170,7 @@ function findUnchecked(
     if (isComplete && method !== 'NAT') return `its agent has not found ${joinWords(missing, 3)} on lo`
     return silence ?? 'its agent has only checked other services'
   }
+  // `elsewhere` counts the VIPs that the host has, but not on lo.
   const isOnlyOfMaster: boolean =
     holdsVip(server, evidence) && results.every(({ observed }) => (observed?.vips?.elsewhere ?? 0) > 0)
   return isOnlyOfMaster ? `${name} has the VIP as MASTER, but not on lo` : undefined
@@ -209,23 +216,30 @@ function judgeReturnPath(
     some
       .flatMap(({ observed }) => observed?.defaultGateways ?? [])
       .filter(each => familyOf(each) === familyOf(address))
-  const [[own], others] = [listUsed(results), listUsed(working)]
+  const [[ownGateway], workingGateways] = [listUsed(results), listUsed(working)]
+  // The check has found another gateway, but does not know the impact: with SNAT on the directors, there is none.
   const mayUseSnat = (problem: SentProblem): boolean =>
     breaksGateway(problem) && problem.clients === 'unknown'
   const certain: SentProblem[] = problems.filter(problem => !mayUseSnat(problem))
   const isRouted: boolean =
     results.some(({ observed }) => observed?.usesGatewayVip) ||
-    (own !== undefined && [...gateways, ...others].includes(own))
+    (ownGateway !== undefined && [...gateways, ...workingGateways].includes(ownGateway))
   if (isRouted || certain.some(breaksGateway)) return { problems: certain }
   // All working servers use the expected gateway, so nothing suggests SNAT, and the other gateway is a fault.
-  if (problems.some(mayUseSnat) && others.length > 0 && others.every(other => gateways.includes(other)))
+  if (
+    problems.some(mayUseSnat) &&
+    workingGateways.length > 0 &&
+    workingGateways.every(other => gateways.includes(other))
+  )
     return {
       problems: problems.map(problem =>
         mayUseSnat(problem) ? { ...problem, clients: 'some fail' } : problem,
       ),
     }
   const found: string =
-    own === undefined ? 'its agent has not shown a default route' : `its default route leads to ${own}`
+    ownGateway === undefined
+      ? 'its agent has not shown a default route'
+      : `its default route leads to ${ownGateway}`
   const expected: string = gateways.length === 0 ? 'the director' : joinWords(gateways, 3)
   return { problems: certain, doubt: `${found}, expected ${expected} unless the directors use SNAT` }
 }

@@ -1,4 +1,8 @@
-/** Predicts what happens when one director loads its new file. */
+/**
+ * Predicts what happens when one director loads its new file.
+ * `plan` is the comparison of the `loaded` and the `next` configuration, and `plan.result` says whether keepalived accepts it.
+ * `health` has the results of trying the new health checks. `waiting` is set if the new file is on the director already.
+ */
 
 import { keysOf } from '@lvs/host/data'
 import { fix } from '@lvs/host/findings'
@@ -46,7 +50,7 @@ import { isStopped, listHeld } from './pending.ts'
 import type { ReloadPlan } from './simulation/plan.ts'
 import { applyServices } from './simulation/services.ts'
 
-/** Simulates the reload of one director. `earlier` are the directors that were reloaded before it. */
+/** Simulates the reload of one director, or its start if keepalived is stopped. `earlier` are the directors before it. */
 export function simulateReload(
   reload: PlannedReload,
   cluster: Cluster,
@@ -56,9 +60,9 @@ export function simulateReload(
   const isStart = isStopped(cluster, host)
   const action = isStart ? `start keepalived on ${host}` : `reload ${host}`
   const result = isStart ? findStartResult(reload) : plan.result
-  const known: PlannedReload = { ...reload, plan: { ...plan, result } }
-  const played = result === 'loaded' ? playLoad(known, cluster) : playRejection(known, cluster)
-  // Skip the mistakes that a concern of the simulation reports already.
+  const withResult: PlannedReload = { ...reload, plan: { ...plan, result } }
+  const played = result === 'loaded' ? playLoad(withResult, cluster) : playRejection(withResult, cluster)
+  // Skip the mistakes that a concern of the simulation reports already. Its `values.rule` or `values.reason` is their rule.
   const mistakes = judgeMistakes(reload).filter(
     ({ values }) =>
       !played.concerns.some(concern => (concern.values?.rule ?? concern.values?.reason) === values?.rule),
@@ -71,7 +75,7 @@ export function simulateReload(
       ...(result === 'loaded' ? mistakes : []),
       ...listDoubts(reload),
     ]),
-    changes: listReloadChanges(known),
+    changes: listReloadChanges(withResult),
     notes: [...describeState(reload), ...played.notes],
     unseen: [
       ...health.gaps,
@@ -95,10 +99,13 @@ function* describeState({ host, waiting, health: { passed } }: PlannedReload): G
   if (passed.length > 0) yield `${withVerb(passed, 'passes', 'pass', 3)} the new health checks from ${host}`
 }
 
-/** Predicts a reload, or a start, in which keepalived accepts the new file. */
+/**
+ * Predicts a reload, or a start, in which keepalived accepts the new file.
+ * For a reload, assess() simulates the election. This function adds what the edits do to the IPVS table and to the network.
+ */
 function playLoad(reload: PlannedReload, cluster: Cluster): SimulatedPrediction {
   const { host, plan, next } = reload
-  // The models of all directors must be comparable: descriptions have checksums instead of passwords.
+  // The models of all directors must be comparable. With files alone, all have their passwords (`whole`), otherwise checksums.
   const model = (cluster.isFilesOnly && next.whole) || next.model
   if (isStopped(cluster, host))
     return addNewServers(assessStart(cluster, { kind: 'reload', host }, model), reload, cluster)
@@ -110,11 +117,12 @@ function playLoad(reload: PlannedReload, cluster: Cluster): SimulatedPrediction 
   const pools = plan.services.flatMap(({ after }) =>
     after === undefined ? [] : applyFailingChecks(after, reload).pool,
   )
-  const own = new Set(keysOf(impacts))
+  const keysOfImpacts = new Set(keysOf(impacts))
+  // `isPresent` marks a concern about clients that are affected already.
   const { present = [], caused = [] } = Object.groupBy(played.concerns, ({ values }) =>
     values?.isPresent ? 'present' : 'caused',
   )
-  const loaded: SimulatedPrediction = {
+  const prediction: SimulatedPrediction = {
     ...played,
     outcome: `keepalived applies ${count(plan.edits.length, 'change')}; ${played.outcome}`,
     concerns: [
@@ -127,14 +135,14 @@ function playLoad(reload: PlannedReload, cluster: Cluster): SimulatedPrediction 
       ...judgeScripts(reload, cluster),
     ],
     services: [
-      ...played.services.filter(({ key, director }) => director !== host || !own.has(key)),
+      ...played.services.filter(({ key, director }) => director !== host || !keysOfImpacts.has(key)),
       ...impacts,
     ],
     unseen: [...played.unseen, ...listUntriedVirtualMacs(host, played.vips, cluster)],
     broken: countBroken([played, ...impacts]),
     after: changeDirector(played.after, host, applyServices(director ?? {}, pools)),
   }
-  return addNewServers(loaded, reload, cluster)
+  return addNewServers(prediction, reload, cluster)
 }
 
 /** Adds what is known about the servers that get clients for the first time. */
@@ -163,14 +171,15 @@ function findActive(
   host: string,
   cluster: Cluster,
 ): ReloadContext['isActive'] {
-  const leaders = findLeaders(cluster)
+  // Maps a firewall mark to its VIP, and a floating address to its instance. Below: a VIP that loses its only owner still counts.
+  const anchors = findLeaders(cluster)
   const isHeld = ({ before, after }: VipFailoverResult) =>
     after.includes(host) || (after.length === 0 && before.includes(host))
   const held = new Map(
     moves.flatMap(move => [move.instance, ...move.vips].map(name => [name, isHeld(move)] as const)),
   )
   const mayHold = moves.length === 0 || moves.some(isHeld)
-  return ({ key, vip }) => held.get(leaders.get(key) ?? vip ?? '') ?? mayHold
+  return ({ key, vip }) => held.get(anchors.get(key) ?? vip ?? '') ?? mayHold
 }
 
 /**

@@ -27,8 +27,9 @@ export function judgeLosses(
   const withoutDaemon = new Set(
     cluster.directors.flatMap(({ name, lacksSyncDaemon }) => (lacksSyncDaemon ? name : [])),
   )
-  // If the sync is known to fail, the `young` connections, whose copy might have been in transit, break too.
-  const explain = (original: PredictedServiceImpact): PredictedServiceImpact => {
+  // If the sync is known to fail, that is the reason, unless the simulation has a more specific one than `not copied`.
+  // The `young` connections, whose copy might have been in transit, then break too.
+  const addSyncFailure = (original: PredictedServiceImpact): PredictedServiceImpact => {
     const { director, from = '', loss, broken, young = 0 } = original
     const isFailing =
       (withoutDaemon.has(director) ||
@@ -39,7 +40,8 @@ export function judgeLosses(
       ? { ...original, loss: 'sync fails', broken: broken && broken + young }
       : original
   }
-  const moved = impacts.filter(({ outcome }) => outcome !== 'missing').map(explain)
+  // A virtual server that the new director lacks (`missing`) has a concern of its own.
+  const moved = impacts.filter(({ outcome }) => outcome !== 'missing').map(addSyncFailure)
   const keyOf = ({ loss, from }: PredictedServiceImpact) => loss && `${loss} ${from}`
   const concerns = judgeGroups(moved, keyOf, group => {
     const [{ director, from = '', loss = 'no sync' }] = group
@@ -68,6 +70,7 @@ function describeLoss(
   cluster: Cluster,
 ): [because: string, ...Action[]] {
   const addSync = fix('Add lvs_sync_daemon to global_defs on all directors, or wait for a quiet hour')
+  // With sync_refresh_period 0, IPVS copies connections only by their packet counts. Only then does the advice include `refresh`.
   const period = findSimulated(cluster.situation, from)?.kernel?.settings.sync_refresh_period
   const refresh = setOnDirectors(
     [
@@ -114,10 +117,12 @@ function judgeUncounted(
   { isFilesOnly, situation }: Cluster,
   impacts: readonly PredictedServiceImpact[],
 ): Concern[] {
+  // `broken` is the number of connections. It is never known for a service that is separated from its NAT `gateway`.
   const uncounted = impacts.filter(({ from, broken, gateway }) => from && broken === undefined && !gateway)
   const [first] = uncounted
   if (first === undefined || isFilesOnly) return []
   const { from = '', director } = first
+  // If the old director has reported its connections, the report of the new one is missing.
   const host = findSimulated(situation, from)?.kernel?.services ? director : from
   const check = inspect(`On ${host}, list the connections`, 'ipvsadm -Lnc')
   const because = `the agent of ${host} does not report the connections of IPVS`
@@ -158,6 +163,7 @@ type Leaving = readonly (readonly [host: string, vips: ReadonlySet<string>])[]
 
 /**
  * Judges the connections that the simulation does not cover: those of programs, and of virtual servers outside keepalived.conf.
+ * The result lacks `broken` if their number is unknown, as when a VIP leaves but no service is known.
  */
 export function judgeCutConnections(
   moves: readonly Move[],
@@ -191,8 +197,7 @@ function judgePrograms(leaving: Leaving, cluster: Cluster, isPlanned: boolean): 
     const { sockets = [] } = cluster.findDirector(host) ?? {}
     return listPrograms(cluster, vips).map(service => {
       const seen = sockets.find(({ key }) => key === service.key)
-      // If the agent has seen the director without the VIP, an earlier event of this prediction has moved it there: no
-      // connections.
+      // If the agent has seen the director without the VIP, an earlier simulated event has moved it there. It has no connections.
       return { ...service, host, connections: seen?.isHeld === false ? 0 : seen?.connections }
     })
   })
@@ -208,8 +213,8 @@ function judgePrograms(leaving: Leaving, cluster: Cluster, isPlanned: boolean): 
 }
 
 /**
- * Judges the connections of virtual servers that keepalived does not provide.
- * Its file does not show whether they have a sync daemon.
+ * Judges the connections of virtual servers that keepalived does not provide. Only those have an `origin`.
+ * keepalived.conf does not show whether they have a sync daemon. A service counts unless it is known to have no connection.
  */
 function judgeOtherTables(
   leaving: Leaving,

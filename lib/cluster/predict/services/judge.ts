@@ -31,9 +31,10 @@ export function judgeServices(
 ): Concern[] {
   if (impacts.length === 0) return []
   const served = impacts.filter(({ outcome }) => outcome === 'served')
+  // Judges the served services in groups with the same key. A service whose key is false or undefined is skipped.
   const judgeServed = (judge: typeof judgeDrained, keyOf: Parameters<typeof judgeGroups>[1]) =>
     judgeGroups(served, keyOf, group => judge(group, cluster))
-  // checkService() reports that these depend on a script.
+  // A notify script may add a missing virtual server at the failover. checkService() reports that doubt.
   const awaitsScript = ({ outcome, director }: PredictedServiceImpact): boolean =>
     outcome === 'missing' &&
     findTableScript(cluster.findDirector(director), findSimulated(cluster.situation, director)?.table) !==
@@ -50,6 +51,7 @@ export function judgeServices(
   ]
 }
 
+/** For each reason why health checks have not run yet: its explanation, and the fix, to which "on DIRECTOR" is appended. */
 const remedies: Readonly<Partial<Record<OutcomeReason, readonly [because: string, fix: string]>>> = {
   ha_suspend: ['with ha_suspend, its health checks only begin when it has the VIP', 'Remove ha_suspend'],
   start: [
@@ -62,7 +64,7 @@ const remedies: Readonly<Partial<Record<OutcomeReason, readonly [because: string
   ],
 }
 
-/** Warns that the health checks of the new director have not run yet. */
+/** Warns that the health checks of the new director have not run yet: it uses dead servers, or with alpha has none at first. */
 function judgeUnchecked(group: CourseGroup, cluster: Cluster): Concern {
   const [{ director, key, cause = 'start' }] = group
   const block = findPool(cluster, director, key)?.block
@@ -101,7 +103,7 @@ function judgeDrained(group: CourseGroup, cluster: Cluster): Concern {
   }
 }
 
-/** Returns the real servers that a service loses. A sorry server does not count. */
+/** Returns the servers that a service loses, if fewer get clients `after` than `before`. A sorry server does not count. */
 export function listLacking({ before, after, was }: PredictedServiceImpact): string[] {
   if (was === 'sorry server' || before.length === 0) return []
   const remaining = new Set(after)

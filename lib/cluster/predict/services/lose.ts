@@ -56,20 +56,21 @@ export function simulateServerLoss(cluster: Cluster, subject: ServerOrHost): Pre
     )
     return membership === undefined ? loss : awaitLeader(loss, membership.pool, isGone)
   }
-  const simulated = groupActivePlaces(cluster, subject).map(([busiest, ...rest]): PredictedServiceImpact => {
+  // If several directors have clients of a virtual server, the first bad outcome counts, and the broken connections add up.
+  const ofIpvs = groupActivePlaces(cluster, subject).map(([busiest, ...rest]): PredictedServiceImpact => {
     const first: PredictedServiceImpact = play(busiest)
     const all: PredictedServiceImpact[] = [first, ...rest.map(play)]
     const worst: PredictedServiceImpact = all.find(({ outcome }) => outcome !== 'served') ?? first
     return { ...worst, broken: addUpKnown(all.map(({ broken }) => broken)) }
   })
-  const others = memberships.flatMap(membership =>
+  const ofProxies = memberships.flatMap(membership =>
     membership.tree.balancer.proxy ? playPool(membership, isGone, cluster) : [],
   )
-  return [...simulated, ...others].map(impact => doubtEtcd(impact, cluster))
+  return [...ofIpvs, ...ofProxies].map(impact => doubtEtcd(impact, cluster))
 }
 
 /**
- * Makes the outcome unknown if a Kubernetes control plane may lose the majority of etcd.
+ * Makes the outcome unknown if at most half of the API servers of Kubernetes remain, because etcd may lose its majority.
  * Each node usually has a member of etcd. With only two nodes, etcd is usually elsewhere.
  */
 function doubtEtcd(loss: PredictedServiceImpact, cluster: Cluster): PredictedServiceImpact {
@@ -91,12 +92,14 @@ function playPool(
   if (active.length + unseen.length === 0) return []
   const before: string[] = namesOf(listServing(pool))
   const after: string[] = namesOf(listServing(pool, isGone))
+  // The lost servers that the proxy keeps choosing, because they have no health check. `listChosen` includes such servers.
   const wrong: string[] = namesOf(
     listChosen(pool, isGone).filter(server => isGone(server) && server.alive !== 'no'),
   )
   const was = hasServer(pool) === 'no' ? 'no server' : 'served'
   const findOutcome = (): Pick<PredictedServiceImpact, 'outcome' | 'cause' | 'wrong'> & Delay => {
     if (
+      // Nothing changes if each lost server is dead already, or is unused and not a backup.
       own.every(({ inUse, whyUnused, alive }) => alive === 'no' || (inUse === 'no' && whyUnused !== 'backup'))
     )
       return { outcome: was }
@@ -105,6 +108,7 @@ function playPool(
     const left = hasServer(pool, isGone)
     if (left === 'yes')
       return { outcome: 'served', ...(listServing(pool).some(isGone) && findDelay(pool, tree.balancer)) }
+    // A detour is another pool that gets the clients if this one fails.
     return left === 'no' && !hasDetour(pool, tree, isGone)
       ? { outcome: 'no server' }
       : { outcome: 'unknown', cause: 'unproven' }
@@ -134,7 +138,10 @@ function findDelay({ noticeSeconds }: Pool, { addHealthCheck }: Balancer): Delay
   return noticeSeconds === undefined ? {} : { noticed: { least: 0, most: noticeSeconds } }
 }
 
-/** Makes the outcome unknown if a pool loses its leader. A follower may become the leader, but only the database decides that. */
+/**
+ * Makes the outcome unknown if a pool loses its leader, and with it its last server. `was` is the outcome before the loss.
+ * A follower (unused for its `other role`) may become the leader, but only the database decides that.
+ */
 function awaitLeader(
   loss: PredictedServiceImpact,
   { needs, servers }: Pool,

@@ -1,4 +1,8 @@
-/** Reports the virtual servers that do not serve all new clients after an event, with the reason and the advice. */
+/**
+ * Reports the virtual servers that do not serve all new clients after an event, with the reason and the advice.
+ * An impact has the `outcome` for clients, its `cause`, and the outcome before the event (`was`). `wrong` are dead servers
+ * that still get clients. `quorum` is set if the quorum is lost, and `pool` only behind a proxy.
+ */
 
 import { ipvs } from '@lvs/balancers/ipvs'
 import { addressesOf } from '@lvs/host/addresses'
@@ -54,10 +58,7 @@ export function adviseOnHash(scheduler: string, place: string): string {
     : `Add ${fallback} to ${place}`
 }
 
-/**
- * Explains why a hashing scheduler refuses clients.
- * Unless `isCertain` is true, it is unknown whether the hash leads to the real server with weight 0.
- */
+/** Explains why a hashing scheduler refuses clients. Without `isCertain`, the hash only may lead to the server with weight 0. */
 export function explainHash(scheduler: string, where: string, isCertain: boolean): string {
   if (isCertain) return `${scheduler}${where} keeps choosing a real server with weight 0`
   return findScheduler(scheduler).skipsUnused
@@ -66,9 +67,8 @@ export function explainHash(scheduler: string, where: string, isCertain: boolean
 }
 
 /**
- * Returns one concern for each director and cause. `server` is the real server that stops responding, or undefined for a
- * failover.
- * An outcome that clients already get (`was`) is skipped, because it has nothing to do with the event.
+ * Returns one concern for each director and cause. `server` is the server that stops responding, or undefined for a failover.
+ * `keyOf` separates the impacts that need different sentences, and returns undefined for one without a concern.
  */
 export function judgeOutcomes(
   cluster: Cluster,
@@ -89,12 +89,14 @@ export function judgeOutcomes(
       cause === 'hash' &&
       outcome !== 'sorry server' &&
       (cluster.isFilesOnly || outcome === 'unknown' || scheduler === 'dh')
+    // An outcome that clients already get has nothing to do with the event. A dead server without a health check always counts.
     if (outcome === was && cause !== 'no health check' && !isUnreported) return undefined
     return [
       outcome,
       cause,
       scheduler,
       gateway?.address,
+      // With no weight left, the lack of servers is the reason, and not the quorum.
       (quorum?.weight ?? 0) > 0,
       isOnlyServer(serviceImpact, cluster, server),
       serviceImpact.pool === undefined,
@@ -178,6 +180,7 @@ const untestable = new Map<
   ],
 ])
 
+/** True if the pool has no other configured server than the lost one, or than those on the lost host. */
 function isOnlyServer(
   serviceImpact: PredictedServiceImpact,
   cluster: Cluster,
@@ -220,7 +223,7 @@ function describe(group: CourseGroup, cluster: Cluster, server: string | undefin
   const services = nameServices(group)
   const wrong = joinWords(nameServers(cluster, listWrong(group)), 3)
   const pool = findPool(cluster, director, first.key)
-  const compare = checkDrift(director)
+  const inspectDrift = checkDrift(director)
   const these = plural(group.length, 'this virtual server', 'these virtual servers')
   const edit = (text: string): Action => elsewhere(fix(`${text} on all directors`))
   const editBlock = (because: string, text: string) => ({
@@ -232,7 +235,7 @@ function describe(group: CourseGroup, cluster: Cluster, server: string | undefin
     rule: impacts[impact].rule,
     text: impacts[impact].tell(services),
   })
-  const ofQuorum = editBlock(describeQuorum(quorum), 'Add a real server, or lower the quorum,')
+  const quorumAdvice = editBlock(describeQuorum(quorum), 'Add a real server, or lower the quorum,')
   if (outcome === 'missing') {
     const isConfigured = cause !== 'not configured'
     return {
@@ -240,7 +243,9 @@ function describe(group: CourseGroup, cluster: Cluster, server: string | undefin
       text: `clients of ${services} are refused`,
       because: `${isConfigured ? 'the IPVS table' : 'keepalived.conf'} of ${director} lacks ${these}`,
       actions: [
-        isConfigured ? compare : elsewhere(fix(`Add ${these} on ${director}, and reload keepalived there`)),
+        isConfigured
+          ? inspectDrift
+          : elsewhere(fix(`Add ${these} on ${director}, and reload keepalived there`)),
       ],
     }
   }
@@ -283,8 +288,9 @@ function describe(group: CourseGroup, cluster: Cluster, server: string | undefin
     return {
       rule: 'quorum-would-be-lost',
       text: `${services} ${plural(group.length, 'loses its', 'lose their')} quorum, although clients are still served`,
-      ...ofQuorum,
+      ...quorumAdvice,
     }
+  // From here on, no real server is left, or the sorry server replaces them. Only the reason differs.
   const isSorry = outcome === 'sorry server'
   const plain = report(isSorry ? outcome : 'no server')
   const words = cause === 'hash' ? { ...plain, text: `${plain.text}, or are refused` } : plain
@@ -292,9 +298,9 @@ function describe(group: CourseGroup, cluster: Cluster, server: string | undefin
     const because = `${director} has ${isSorry ? 'too few real servers' : 'no real server'} for them`
     return cluster.isFilesOnly
       ? { ...words, ...editBlock(because, 'Use the same real servers and weights') }
-      : { ...words, because, actions: [compare] }
+      : { ...words, because, actions: [inspectDrift] }
   }
-  if ((quorum?.weight ?? 0) > 0) return { ...words, ...ofQuorum }
+  if ((quorum?.weight ?? 0) > 0) return { ...words, ...quorumAdvice }
   if (first.pool !== undefined) return { ...words, ...explainLast(first, server, noun, cluster) }
   if (isOnlyServer(first, cluster, server)) {
     const because = `${server} is ${plural(group.length, 'its', 'their')} only real server`
@@ -302,7 +308,7 @@ function describe(group: CourseGroup, cluster: Cluster, server: string | undefin
   }
   const actions = [
     elsewhere(fix('Bring another real server back first')),
-    ...(cluster.isFilesOnly ? [] : [compare]),
+    ...(cluster.isFilesOnly ? [] : [inspectDrift]),
   ]
   return { ...words, because: `${server} is the last real server that gets new clients`, actions }
 }
@@ -365,7 +371,7 @@ function reportUnnoticedFailure(
     : { ...common, ...unpredictable, text: `${director} may keep ${impact}` }
 }
 
-/** Reports a broken server that gets its first clients, or that must stand in without a healthy one beside it. */
+/** Reports a broken real server that gets its first clients, or that remains after a loss with only broken ones (`isLast`). */
 function judgeRemaining(serviceImpacts: readonly PredictedServiceImpact[], cluster: Cluster): Concern[] {
   if (cluster.problems.length === 0) return []
   const found = serviceImpacts.flatMap(serviceImpact => {

@@ -28,7 +28,7 @@ export function listPlaces(cluster: Cluster, { addresses }: Pick<NamedHost, 'add
   return uniq(addresses.flatMap(address => all.get(address) ?? []))
 }
 
-/** Returns the real server that runs on a director. It is a separate host if the site file does not know that both are the same. */
+/** Returns the real server that runs on a director. It is a separate host if the site file does not know that both are one. */
 export function findServerOn(
   name: string,
   { findDirector, realServers, directors }: Cluster,

@@ -57,13 +57,17 @@ export function predictServerFailure(cluster: Cluster, host: ServerOrHost): Pred
   return { ...loss, concerns: sortConcerns([...loss.concerns, ...doubts]) }
 }
 
-/** Predicts the loss of a server. For an unknown IPVS table it uses the configuration, and leaves that doubt to its caller. */
+/**
+ * Predicts the loss of a server: its pools, the virtual servers of other programs, its replicas, and its UDP clients.
+ * For an unknown IPVS table it uses the configuration, and leaves that doubt to its caller.
+ */
 export function predictLoss(cluster: Cluster, host: ServerOrHost): Prediction {
   const services: PredictedServiceImpact[] = simulateServerLoss(cluster, host)
   const question: WhatIfQuestion = { kind: 'fail', host: host.name }
   const { concerns: ofOthers, unseen } = judgeRemoval(cluster, host)
   const ofReplicas = judgeSuccessors(services, host, cluster)
   const places: PlacedPool[] = listActivePlaces(cluster, host)
+  // True for an entry of this server whose health checks are all MISC_CHECKs.
   const isOnlyScripted = ({ address, real }: SimulatedServer): boolean =>
     host.addresses.includes(address) &&
     `${uniq(real?.checkers.map(({ type }) => type) ?? [])}` === 'MISC_CHECK'
@@ -93,24 +97,30 @@ const miscCheckWorks: Assumption = {
 }
 
 /**
- * Predicts whether the service of a server may be stopped.
- * The result is only OK if no client is affected, so a script can wait for it.
+ * Predicts whether the service of a server may be stopped. It is only OK if no client is affected, so a script can wait for it.
+ * It combines the concerns about the death of the server with those about its drain. In `progress`, `uses` are its pools in any
+ * balancer, `shares` its virtual servers of IPVS, and `leading` the pools in which it is the leader of a database.
  */
 export function predictServerStop(cluster: Cluster, host: ServerOrHost): Prediction {
   const { name, addresses } = host
   const { isFilesOnly } = cluster
   const question: WhatIfQuestion = { kind: 'stop', host: name }
   const progress = findDrainProgress(cluster, host)
-  const doubts: Concern[] = doubtRemoval(cluster, host, true)
-  if (doubts.length > 0 && progress.uses.length === 0)
-    return makePrediction(question, { outcome: `keepalived does not manage ${name}`, concerns: doubts })
+  // The doubt about virtual servers that keepalived does not provide. `true` selects the advice for a planned stop.
+  const ofOtherPrograms: Concern[] = doubtRemoval(cluster, host, true)
+  if (ofOtherPrograms.length > 0 && progress.uses.length === 0)
+    return makePrediction(question, {
+      outcome: `keepalived does not manage ${name}`,
+      concerns: ofOtherPrograms,
+    })
   const { services, concerns, unseen } = predictLoss(cluster, host)
   const ask = inspect('Ask the directors: run the command without --files-only')
-  const unread = isFilesOnly
+  const unreadTables = isFilesOnly
     ? [reportUncounted(`files do not show the connections of ${name}`, { realServers: addresses }, ask)]
     : judgeTables(cluster, progress.shares)
-  const isSeen = unread.length === 0
+  const isSeen = unreadTables.length === 0
   // True unless the agent of a real server should have shown whether its service runs and its VIPs are bound, but has not.
+  // A backend of a proxy needs no such report: it has no addresses, or is in no virtual server.
   const isReported =
     isFilesOnly ||
     addresses.length === 0 ||
@@ -121,16 +131,16 @@ export function predictServerStop(cluster: Cluster, host: ServerOrHost): Predict
   return makePrediction(question, {
     outcome: describeProgress(progress, isSeen),
     concerns: [
-      ...doubts,
+      ...ofOtherPrograms,
       ...judgeOrder(progress),
       ...judgeLeading(progress),
-      ...concerns.filter(concern => !isJudgedAgain(concern, progress)),
-      // The advice of `judgeWeights` to drain first would cause an outage.
+      ...concerns.filter(concern => !isOmittedForStop(concern, progress)),
+      // For the leader of a database, the advice of `judgeWeights` to drain first would cause an outage.
       ...(progress.leading.some(({ isCertain }) => isCertain) ? [] : judgeWeights(progress, services)),
       ...(isFilesOnly ? [] : judgeClients(progress)),
       ...judgeOthers(progress, cluster),
       ...(concerns.some(({ values }) => values?.cause === 'persistence') ? [] : advisePersistence(progress)),
-      ...unread,
+      ...unreadTables,
     ],
     services,
     broken: isSeen ? progress.open : undefined,
@@ -143,18 +153,24 @@ export function predictServerStop(cluster: Cluster, host: ServerOrHost): Predict
   })
 }
 
-/** True for a concern about the death of the server that a planned stop omits: it has its own wording, or a drain avoids it. */
-function isJudgedAgain({ values, about }: Concern, { serving, leading }: DrainProgress): boolean {
+/**
+ * True for a concern about the death of the server that a planned stop omits: a backend of a proxy without a health check,
+ * which a drain avoids, and the concerns that have their own wording: other programs, a leader, and UDP flows after a drain.
+ */
+function isOmittedForStop({ values, about }: Concern, { serving, leading }: DrainProgress): boolean {
   if (values?.outcome === 'some fail' && values.cause === 'no health check')
     return about.backEnds !== undefined
-  const led = new Set(leading.flatMap(({ isCertain, services }) => (isCertain ? keysOf(services) : [])))
+  const servicesOfLeader = new Set(
+    leading.flatMap(({ isCertain, services }) => (isCertain ? keysOf(services) : [])),
+  )
   const isOfLeader: boolean =
-    values?.outcome !== undefined && about.services?.every(key => led.has(key)) === true
+    values?.outcome !== undefined && about.services?.every(key => servicesOfLeader.has(key)) === true
   // After a drain, judgeClients() counts the UDP flows that are left.
   const isOfFlows: boolean = values?.cause?.startsWith('flows') === true
   return values?.reason === 'other program' || isOfLeader || (isOfFlows && serving.length === 0)
 }
 
+/** Describes what the balancers do about a dead server. An impact without `pool` is one of IPVS, any other one of a proxy. */
 function describeLoss(
   serviceImpacts: readonly PredictedServiceImpact[],
   subject: ServerOrHost,
@@ -165,16 +181,16 @@ function describeLoss(
   const { simulated = [], named = [] } = Object.groupBy(serviceImpacts, ({ pool }) =>
     pool === undefined ? 'simulated' : 'named',
   )
-  const changed = named.filter(losesServer)
-  if (changed[0] === undefined) return describeRemoval(simulated, subject) + describeMeantime(simulated)
-  const { name = 'the proxy', noun = 'server' } = findTreePool(cluster, changed[0])?.balancer ?? {}
-  const left: string[] = uniq(changed.flatMap(({ after }) => after))
-  const seconds: number = findLongestNotice(changed)
+  const changedPools = named.filter(losesServer)
+  if (changedPools[0] === undefined) return describeRemoval(simulated, subject) + describeMeantime(simulated)
+  const { name = 'the proxy', noun = 'server' } = findTreePool(cluster, changedPools[0])?.balancer ?? {}
+  const left: string[] = uniq(changedPools.flatMap(({ after }) => after))
+  const seconds: number = findLongestNotice(changedPools)
   const time: string = Number.isFinite(seconds) ? ` within ${formatSeconds(seconds)}` : ''
   const text: string =
     left.length === 0
       ? `no ${noun} remains`
-      : `${name} sends its clients to ${joinWords(left, 3)}${time}${describeMeantime(changed)}`
+      : `${name} sends its clients to ${joinWords(left, 3)}${time}${describeMeantime(changedPools)}`
   return simulated.length === 0 ? text : `${describeRemoval(simulated, subject)}; ${text}`
 }
 
@@ -255,6 +271,8 @@ function judgeFlows(serviceImpacts: readonly PredictedServiceImpact[], server: s
     const clients = `UDP clients of ${nameServices(group)} that keep their port`
     const expire = setOnDirectors([['net.ipv4.vs.expire_nodest_conn', 1]])
     const remove = elsewhere(fix('Remove inhibit_on_failure on all directors'))
+    // `flows`: with `stay`, the clients remain as long as they send. With `wait`, until their entries expire after the default
+    // UDP timeout of IPVS. With `may wait`, the sysctl that decides this is unknown.
     const words =
       flows === 'stay'
         ? {
@@ -278,6 +296,7 @@ function judgeFlows(serviceImpacts: readonly PredictedServiceImpact[], server: s
   })
 }
 
+/** True if a server no longer gets clients afterwards, or if a health check must notice its death (`noticed` is that time). */
 function losesServer({ before, after, noticed }: PredictedServiceImpact): boolean {
   return noticed !== undefined || before.some(each => !after.includes(each))
 }

@@ -60,16 +60,19 @@ function indexEntries({ trees }: Cluster): ReadonlyMap<string | undefined, reado
 
 /** Lists each real server, each other server, and each other host that carries several of them. Directors are not included. */
 export function listSubjects(cluster: Cluster): ServerOrHost[] {
-  const known = new Set<string | undefined>(namesOf(listAllHosts(cluster)))
+  const directorsAndRealServers = new Set<string | undefined>(namesOf(listAllHosts(cluster)))
   const servers = listProxyTrees(cluster).flatMap(({ pools }) => pools.flatMap(pool => pool.servers))
-  const shared = [...Map.groupBy(servers, ({ host }) => host)].flatMap(([host = '', same]) =>
+  const hostsWithSeveral = [...Map.groupBy(servers, ({ host }) => host)].flatMap(([host = '', same]) =>
     new Set(namesOf(same)).size > 1 ? host : [],
   )
-  const others = new Set([...namesOf(servers), ...shared]).difference(known)
+  const others = new Set([...namesOf(servers), ...hostsWithSeveral]).difference(directorsAndRealServers)
   return [...cluster.realServers, ...[...others].map(name => ({ name, addresses: [] }))]
 }
 
-/** Finds the server or host behind a proxy that a word names, by its name or by an address. */
+/**
+ * Finds the server or host behind a proxy that a word names, by its name or by an address.
+ * The result is the host if the word is the name of one with several servers. Otherwise it is the first server that matches.
+ */
 export function findSubject(word: string, cluster: Cluster): ServerOrHost | undefined {
   const entries = indexEntries(cluster)
   const own: readonly Entry[] =
@@ -91,7 +94,10 @@ export function listActive(cluster: Cluster, key: string): string[] {
   return namesOf(find(anchor ?? ''))
 }
 
-/** Returns the pools that contain a subject, on all directors whose keepalived may run. */
+/**
+ * Returns the pools that contain a subject, on all directors whose keepalived may run. `isSelected` filters the entries.
+ * The pool of another director only counts if it stands in for that of a VIP owner that has not shown its pools (`unseen`).
+ */
 export function listMemberships(
   cluster: Cluster,
   subject: ServerOrHost,

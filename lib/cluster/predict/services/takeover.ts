@@ -29,6 +29,7 @@ export function judgeTakeover(moves: readonly Move[], cluster: Cluster): Concern
   )
   const impacts = cluster.services.flatMap(service => {
     const { before: [from] = [], after: [to] = [] } = moved.get(service.vip ?? '') ?? {}
+    // Only a program on the directors has no scheduler.
     return from === undefined || to === undefined || service.scheduler !== undefined
       ? []
       : compareTrees(service, from, to, cluster)
@@ -54,22 +55,23 @@ function compareTrees(
 ): PredictedServiceImpact[] {
   const { key, vip, branches } = service
   const common = { key, vip, director, from }
-  const now: Tree = branches.find(branch => branch.director === from) ?? { websites: [], pools: [] }
-  const next = new Map(
+  const treeOfOwner: Tree = branches.find(branch => branch.director === from) ?? { websites: [], pools: [] }
+  const poolsOfStandby = new Map(
     branches.find(branch => branch.director === director)?.pools.map(pool => [pool.name, pool]),
   )
   const listNames = (pool: Pool): string[] => namesOf(listServing(pool))
-  const smaller = now.pools.flatMap((pool): PredictedServiceImpact | [] => {
-    const there: Pool | undefined = next.get(pool.name)
-    // A server whose state is unknown may not serve now either.
+  const smaller = treeOfOwner.pools.flatMap((pool): PredictedServiceImpact | [] => {
+    const poolOfStandby: Pool | undefined = poolsOfStandby.get(pool.name)
+    // On the owner, a server whose state is unknown does not count: it may not serve there either.
     if (
-      there === undefined ||
+      // Skip the pool unless the standby has it with fewer servers than are proven to work (`isUsable`) on the owner.
+      poolOfStandby === undefined ||
       hasServer(pool) !== 'yes' ||
-      listNames(there).length >= listServing(pool).filter(isUsable).length
+      listNames(poolOfStandby).length >= listServing(pool).filter(isUsable).length
     )
       return []
-    const servers = { before: listNames(pool), after: listNames(there) }
-    return { ...common, pool: pool.name, ...findWebsites(now, pool), ...servers, outcome: 'served' }
+    const servers = { before: listNames(pool), after: listNames(poolOfStandby) }
+    return { ...common, pool: pool.name, ...findWebsites(treeOfOwner, pool), ...servers, outcome: 'served' }
   })
   const websites: string[] = listMissingWebsites(service, director, directors)
   const missing: PredictedServiceImpact = { ...common, websites, before: [], after: [], outcome: 'missing' }
@@ -97,14 +99,14 @@ export function judgeUnknownPools(cluster: Cluster, host: string): Concern[] {
       const keys: string[] = program.hasUnknownPools
         ? program.services.filter(key => listActive(cluster, key).includes(name))
         : []
-      const open = keys
+      const untested = keys
         .flatMap(key => cluster.index.findServices(key))
         .filter(service => !cluster.isVouched(service))
-      if (open.length === 0) return []
+      if (untested.length === 0) return []
       const gap = findProxyGap(name, cluster)
       return cannotPredict(`${program.name} on ${name} has not shown all its pools`, gap?.actions ?? [], {
-        text: `it is unknown whether ${withVerb(open.map(nameService), 'needs', 'need', 3)} a server on ${host}`,
-        about: aboutServices(open, name),
+        text: `it is unknown whether ${withVerb(untested.map(nameService), 'needs', 'need', 3)} a server on ${host}`,
+        about: aboutServices(untested, name),
         values: { reason: 'pools unseen', director: name },
         isByDesign: true,
       })

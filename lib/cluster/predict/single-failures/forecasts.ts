@@ -14,17 +14,18 @@ const maxNames = 3
 
 /**
  * Simulates every single failure from the present state, as `lvs-checks what-if` does, and groups those with the same result.
- * The failures that are only unsafe because of a fault that clients already have (`isPresent`) come last.
+ * A failure whose state only comes from the concerns that the cluster has anyway is `repeated`. These come last.
  */
 export function listForecasts(cluster: Cluster): Forecast[] {
   const all: Prediction[] = predictFailures(cluster)
   // The prediction without a host is that of the present state. It only exists if that is CRITICAL.
   const present: Prediction | undefined = all.find(({ question }) => question.host === '')
   const identify = ({ rule, state, about }: Concern): string => JSON.stringify([rule, state, about])
-  const known = new Set(present?.concerns.filter(({ values }) => !values?.isPresent).map(identify))
+  const keysOfPresent = new Set(present?.concerns.filter(({ values }) => !values?.isPresent).map(identify))
+  // A concern is old if clients have its fault already (`isPresent`), or if the present state has it too. A doubt always counts.
   const isNew = (concern: Concern): boolean =>
     concern.state === 'UNKNOWN' ||
-    !(concern.values?.isPresent || (known.size > 0 && known.has(identify(concern))))
+    !(concern.values?.isPresent || (keysOfPresent.size > 0 && keysOfPresent.has(identify(concern))))
   const withoutPresent = (prediction: Prediction): Prediction => ({
     ...prediction,
     concerns: prediction.concerns.filter(isNew),
@@ -50,9 +51,13 @@ function groupRepeated(predictions: readonly Prediction[]): Forecast[] {
   )
 }
 
+/**
+ * Groups the failures of each director by their result, and those of all servers by their state and their worst concern.
+ * The concerns of a prediction are sorted, worst first.
+ */
 function groupForecasts(predictions: readonly Prediction[], cluster: Cluster): Forecast[] {
   const directors = new Set(namesOf(cluster.situation.directors))
-  const kind: string = `${chooseServerNoun(cluster.trees)}s`
+  const serversNoun: string = `${chooseServerNoun(cluster.trees)}s`
   const isOfServer = ({ question: { host } }: Prediction): boolean => !directors.has(host)
   const identify = (prediction: Prediction): string => {
     const state = stateOf(prediction)
@@ -66,10 +71,12 @@ function groupForecasts(predictions: readonly Prediction[], cluster: Cluster): F
     const state = stateOf(first)
     const problems = first.concerns.filter(concern => concern.state !== 'OK')
     return {
-      condition: isOfServer(first) ? describeServers(same, kind) : describeConditions(same),
+      condition: isOfServer(first) ? describeServers(same, serversNoun) : describeConditions(same),
       failures: same.length,
       state,
-      result: isOfServer(first) ? describeServerResult(first, same, kind) : describeDirectorResult(first),
+      result: isOfServer(first)
+        ? describeServerResult(first, same, serversNoun)
+        : describeDirectorResult(first),
       concern: state === 'OK' ? undefined : identifyWorst(first),
       isByDesign: (state !== 'OK' && problems.every(({ isByDesign }) => isByDesign)) || undefined,
       isAsNow: false,
@@ -112,7 +119,7 @@ function describeServerResult(first: Prediction, same: readonly Prediction[], ki
 
 /** The common result of some single failures. */
 export interface Forecast {
-  /** `lvs1 dies`, `any one of 4 real servers dies` */
+  /** `lvs1 dies`, `one of 4 real servers dies` */
   readonly condition: string
   /** The number of these failures. */
   readonly failures: number

@@ -65,15 +65,19 @@ export function makeOutlook(
   }
 }
 
-/** Returns the key of a concern, without the hosts and numbers that change with the roles. */
+/**
+ * Returns the key of a concern, without the hosts and numbers that change with the roles.
+ * `values.reason` is the id of its reason. A concern about the outcome of a virtual server may have a `cause` instead.
+ */
 export function keyOf({ rule, about, values = {} }: Concern): string {
   const trackers = ofTracker.includes(values.reason) ? (about.trackers ?? []) : []
   return [rule, values.reason ?? values.cause ?? [], trackers].flat().join(' ')
 }
 
 /**
- * Returns the key by which concerns merge into one failover risk.
+ * Returns the key by which concerns merge into one failover risk. `isByDesign` means that the cluster is built that way.
  * Those with the same director and reason merge: a dead standby makes several failures unsafe, each in another way.
+ * Any others merge by their key, by what the clients of the service get (`outcome`), and by whether a quorum is lost.
  */
 function identify({ concern, isPlanned }: PredictedConcern): string {
   const { state, isByDesign, values: { director, reason, outcome, quorum } = {} } = concern
@@ -109,7 +113,7 @@ export interface FailoverOutlook {
   /** The number of failures that have a problem. `unknown` counts those whose result is unknown. */
   readonly unsafe: number
   readonly unknown: number
-  /** The longest time in seconds for which no director has a VIP, among the failures after which one has it again. */
+  /** The longest time in seconds without a response, among the failures after which a director has the VIP again. */
   readonly longestGap?: number
   /** The failover risks, worst first. */
   readonly weaknesses: readonly FailoverRisk[]
@@ -149,11 +153,16 @@ const allDown: FailoverRisk = {
 export function simulateFailures(cluster: Cluster): FailoverOutlook {
   if (cluster.situation.directors.every(({ keepalived }) => keepalived === 'host down'))
     return { ...makeOutlook([]), weaknesses: [allDown] }
-  const present = addAssumptions(predictFailures(cluster), cluster)
-  const isAffected = matchPlanned(cluster)
-  if (isAffected === undefined) return makeOutlook(present)
-  const excused = makeOutlook(present, concern => isProblem(concern) && isAffected(concern))
-  const shown = new Set(excused.weaknesses.flatMap(({ keys, isPlanned }) => (isPlanned ? [] : keys)))
+  const predictions = addAssumptions(predictFailures(cluster), cluster)
+  const involvesMaintenance = matchPlanned(cluster)
+  if (involvesMaintenance === undefined) return makeOutlook(predictions)
+  const presentOutlook = makeOutlook(
+    predictions,
+    concern => isProblem(concern) && involvesMaintenance(concern),
+  )
+  const unplannedKeys = new Set(
+    presentOutlook.weaknesses.flatMap(({ keys, isPlanned }) => (isPlanned ? [] : keys)),
+  )
   // The state that the loaded configurations lead to.
   const healthy: Cluster = {
     ...cluster,
@@ -162,21 +171,23 @@ export function simulateFailures(cluster: Cluster): FailoverOutlook {
     trees: [],
     services: cluster.services.map(service => ({ ...service, branches: [] })),
   }
-  const lasting = makeOutlook(
+  // From the healthy cluster, take only the certain problems that the present outlook does not show as unplanned already.
+  const healthyOutlook = makeOutlook(
     predictFailures(healthy).map(prediction => ({
       ...prediction,
       concerns: prediction.concerns.filter(
-        concern => isProblem(concern) && concern.state !== 'UNKNOWN' && !shown.has(keyOf(concern)),
+        concern => isProblem(concern) && concern.state !== 'UNKNOWN' && !unplannedKeys.has(keyOf(concern)),
       ),
     })),
   )
-  const known = new Set(lasting.weaknesses.flatMap(({ keys }) => keys))
+  const healthyKeys = new Set(healthyOutlook.weaknesses.flatMap(({ keys }) => keys))
   return {
-    ...excused,
-    unsafe: Math.min(excused.failures, excused.unsafe + lasting.unsafe),
+    ...presentOutlook,
+    unsafe: Math.min(presentOutlook.failures, presentOutlook.unsafe + healthyOutlook.unsafe),
     weaknesses: [
-      ...lasting.weaknesses,
-      ...excused.weaknesses.filter(({ keys }) => !keys.every(key => known.has(key))),
+      ...healthyOutlook.weaknesses,
+      // A risk that the healthy cluster has too is listed only once, and not as planned.
+      ...presentOutlook.weaknesses.filter(({ keys }) => !keys.every(key => healthyKeys.has(key))),
     ],
   }
 }
@@ -185,7 +196,11 @@ function isProblem({ state, isByDesign }: Concern): boolean {
   return state !== 'OK' && !isByDesign
 }
 
-/** Returns the test for concerns in which a host in maintenance takes part. undefined without maintenance. */
+/**
+ * Returns the test for concerns in which a host in maintenance takes part. undefined without maintenance.
+ * With a director in maintenance, all concerns match. Otherwise each service of a concern must have a server in maintenance:
+ * a real server, or a backend that is switched off or draining in the pools of a proxy (`branches`).
+ */
 function matchPlanned(cluster: Cluster): ((concern: Concern) => boolean) | undefined {
   const { planned, directors, realServers, services, trees } = cluster
   const paused = new Set(planned)

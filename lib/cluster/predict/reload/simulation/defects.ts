@@ -19,13 +19,15 @@ interface ReloadDefect {
   isMet(changes: Changes): boolean
 }
 
-/** The bugs of keepalived at a reload, by name. */
+/** The bugs of keepalived at a reload, by name. In `differences`, a line or block is `[keyword, value, …]`. */
 export const defects = {
+  // The kernel keeps the old value of a changed persistence setting.
   'persistence stays': {
     fixedIn: '2.1.0',
     isMet: ({ differences }) =>
       differences.some(difference => keywordOf(difference).startsWith('persistence_')),
   },
+  // A real server whose weight becomes 0 gets weight 1.
   'weight 0 is 1': {
     fixedIn: '2.2.0',
     isMet: ({ differences }) =>
@@ -34,6 +36,7 @@ export const defects = {
           within.at(-1)?.[0] === 'real_server' && line?.[0] === 'weight' && line[1] === '0',
       ),
   },
+  // The kernel keeps the old value of a changed weight.
   'weight stays': {
     since: '2.2.0',
     fixedIn: '2.2.2',
@@ -42,10 +45,12 @@ export const defects = {
         difference => keywordOf(difference) === 'weight' && difference.within[0]?.[0] === 'virtual_server',
       ),
   },
+  // A MASTER gives up its role until a newly tracked script has run.
   'new script fails': {
     fixedIn: '2.2.5',
     isMet: ({ loaded, next }) => listScripts(next).difference(listScripts(loaded)).size > 0,
   },
+  // A real server that is down stays in the wrong state if its inhibit_on_failure is switched.
   'inhibit is lost': {
     fixedIn: '2.3.0',
     isMet: ({ services }) =>
@@ -60,6 +65,7 @@ export const defects = {
         ),
       ),
   },
+  // The process of the health checks crashes if a kept virtual server loses a sorry server that is in the table.
   'checker crashes': {
     since: '2.2.8',
     fixedIn: '2.3.4',

@@ -98,23 +98,23 @@ export function planReload(
 }
 
 /**
- * Matches each new instance with a loaded one.
- * keepalived ignores the names, but people mean the same instance if it has the same name or VIP.
+ * Matches each new instance with a loaded one. keepalived ignores the names: `identifyInstance` returns what it compares.
+ * An instance that it does not recognise is remade if a leftover one has the same name or VIP. Each of those matches only once.
  */
 function matchInstances(loaded: DescribedModel, next: DescribedModel): InstanceMatch[] {
   const identify = (instance: DescribedInstance) => identifyInstance(instance, loaded.global.version)
-  const known = new Map(loaded.instances.map(instance => [identify(instance), instance]))
-  const kept = new Set(next.instances.map(identify))
-  const free = new Set(loaded.instances.filter(instance => !kept.has(identify(instance))))
-  const byName = new Map(free.values().map(each => [each.name, each]))
+  const loadedByIdentity = new Map(loaded.instances.map(instance => [identify(instance), instance]))
+  const newIdentities = new Set(next.instances.map(identify))
+  const unmatched = new Set(loaded.instances.filter(instance => !newIdentities.has(identify(instance))))
+  const byName = new Map(unmatched.values().map(each => [each.name, each]))
   const byVip = new Map(
-    free.values().flatMap(each => each.vips.map(({ address }) => [address, each] as const)),
+    unmatched.values().flatMap(each => each.vips.map(({ address }) => [address, each] as const)),
   )
   return next.instances.map(instance => {
-    const same = known.get(identify(instance))
+    const same = loadedByIdentity.get(identify(instance))
     if (same !== undefined) return { instance, predecessor: same, isRemade: false }
     const similar = [byName.get(instance.name), ...instance.vips.map(({ address }) => byVip.get(address))]
-    const predecessor = similar.find(each => each !== undefined && free.delete(each))
+    const predecessor = similar.find(each => each !== undefined && unmatched.delete(each))
     return { instance, predecessor, isRemade: predecessor !== undefined }
   })
 }
@@ -131,6 +131,7 @@ function listMovedVips(matches: readonly InstanceMatch[]): MovedVip[] {
   return kept.flatMap(({ instance }) =>
     instance.vips.flatMap(({ address }) => {
       const owner = owners.get(address)
+      // The VIP has not moved if it is new, stays in its instance, or is still in the old instance too.
       const isKept =
         owner === undefined ||
         owner.instance === instance ||
@@ -140,7 +141,10 @@ function listMovedVips(matches: readonly InstanceMatch[]): MovedVip[] {
   )
 }
 
-/** Returns the outline of one side for the comparison. Both sides must be of the same kind. */
+/**
+ * Returns the outline of one side for the comparison. An entry is `[keyword, value, checksum of the hidden words, block]`.
+ * Both sides must be of the same kind. So if one lacks its virtual servers, both get them from their models.
+ */
 function chooseLines({ model, outline }: Configuration, compared: ReloadPlan['compared']): Outline {
   if (outline !== undefined && compared === 'all') return outline.entries
   const entries: Outline = compared === 'only the model' ? [] : (outline?.entries ?? [])
@@ -159,6 +163,7 @@ function* listEdits(
 ): Generator<Edit> {
   const remade = new Set(instances.flatMap(({ instance, isRemade }) => (isRemade ? instance.name : [])))
   const explained = new Set<string>()
+  // The blocks whose weight or method changes. `within` lists the blocks around a difference, the outermost first.
   const resent = new Set(
     differences.flatMap(difference => (isSending(difference) ? difference.within.slice(-1) : [])),
   )
@@ -202,7 +207,7 @@ function hasKeyword({ before, after }: OutlineDifference, pattern: RegExp): bool
   return [...before, ...after].some(([keyword]) => pattern.test(keyword))
 }
 
-/** Decides whether the file is loaded, in the order of keepalived: the test, the settings of the parent, and then the children. */
+/** Decides whether the file is loaded, in the order of keepalived: the test, the settings of the parent, the children. */
 function findResult(loaded: Configuration, next: NewFile, edits: readonly Edit[]): ReloadPlan['result'] {
   if (hasTest(loaded) && (next.failsTest || next.isFatal)) return 'test fails'
   if (edits.some(({ effect }) => effect === 'refused')) return 'refused'

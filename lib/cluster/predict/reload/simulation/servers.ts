@@ -56,6 +56,7 @@ export function planServer(
   const { member, loaded, isDown, isReplaced } = former
   const untried = checkers.filter(checker => !loaded.checkers.some(old => isSameCheck(old, checker)))
   const same = { ...member, hadWeight: isServing(member) || member.hadWeight, real, untried, isNew: !isKnown }
+  // The server gets no clients at present. It only counts as alive afterwards if keepalived certainly forgets the failed checks.
   if (isDown || isReplaced) {
     const returns = findReturn(isKnown ? loaded.checkers : [], checkers)
     if (returns === 'surely') return { ...same, weight, isAlive: true, returns: isDown ? returns : undefined }
@@ -63,6 +64,7 @@ export function planServer(
   }
   // keepalived only sends a new or changed real server to the kernel. That also adds one again that somebody has removed.
   const isSentToKernel = !isKnown || weight !== loaded.weight || real.method !== loaded.method
+  // The weight in the table (`member`) is that of neither file, and no health check changes it (`dynamicWeight`).
   const isByHand =
     loaded.dynamicWeight === false && member.weight !== loaded.weight && member.weight !== weight
   const byHand = isByHand ? (isSentToKernel ? 'undone' : 'kept') : undefined
@@ -70,7 +72,7 @@ export function planServer(
 }
 
 /**
- * Predicts whether a reload brings a failed real server back.
+ * Predicts whether a reload brings a failed real server back. With alpha, it must pass its new checks first.
  * A check only inherits its failure from an equal one: migrate_checkers() of keepalived's ipwrapper.c.
  */
 function findReturn(

@@ -72,18 +72,20 @@ function planService(
   isKnown: boolean,
 ): ServicePlan {
   const { key, vip, block } = configured
+  // A real server without a port has that of its service.
   const keyOf = ({ address, port }: DescribedRealServer) =>
     `${address} ${port ?? key.slice(key.lastIndexOf(':') + 1)}`
   const serversBefore = new Map(listServersBefore(before).map(former => [keyOf(former.loaded), former]))
   const reals = configured.members.flatMap(({ real }) => real ?? [])
-  const kept = new Set(reals.map(keyOf))
+  const configuredKeys = new Set(reals.map(keyOf))
   const addresses = new Set(addressesOf(reals))
   const servers = reals.map(real => planServer(real, serversBefore.get(keyOf(real)), isKnown))
-  const old = (before?.members ?? []).filter(({ weight }) => weight !== undefined)
-  const strangers = old.filter(
+  const inTable = (before?.members ?? []).filter(({ weight }) => weight !== undefined)
+  const strangers = inTable.filter(
     ({ real, isSorry, address }) => isKnown && !real && !isSorry && !addresses.has(address),
   )
   const hadQuorum = isKnown && before !== undefined && hasQuorum(before)
+  // Hysteresis: keeping the quorum needs less weight than gaining it.
   const needed = Math.max(1, block.quorum + (hadQuorum ? -block.hysteresis : block.hysteresis))
   const weight = sumBy(servers, server => (server.isAlive ? server.real.weight : 0))
   const usesSorryServer = weight < needed && block.sorryServer !== undefined
@@ -91,6 +93,7 @@ function planService(
   const sorry = configured.members.flatMap(member =>
     member.isSorry ? { ...member, weight: usesSorryServer ? 1 : idleWeightOfSorry(block) } : [],
   )
+  // keepalived does not add a known virtual server again that the table lacks.
   const isMissing = isKnown && before?.isMissing === true
   return {
     key,
@@ -98,7 +101,7 @@ function planService(
     before,
     after: {
       ...configured,
-      // Somebody may have changed it with ipvsadm.
+      // If the file keeps its scheduler, so does the kernel, although somebody may have changed that with ipvsadm.
       scheduler: isKnown && before?.block.scheduler === block.scheduler ? before.scheduler : block.scheduler,
       isMissing,
       members: [...(usesSorryServer ? servers.map(withdraw) : servers), ...strangers, ...sorry],
@@ -106,7 +109,7 @@ function planService(
     },
     isRemade: before !== undefined && !isKnown,
     servers,
-    removed: old.filter(({ real }) => real !== undefined && !kept.has(keyOf(real))),
+    removed: inTable.filter(({ real }) => real !== undefined && !configuredKeys.has(keyOf(real))),
     strangers,
     quorum: weight < needed && (before === undefined || hasQuorum(before)) ? { weight, needed } : undefined,
   }

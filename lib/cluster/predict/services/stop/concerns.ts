@@ -1,8 +1,9 @@
 /**
- * Judges whether a server can be stopped without affecting clients: its weights, its connections, and the order of the steps so
- * far.
+ * Judges whether a server can be stopped without affecting clients: its weights, its connections, and the order of the steps.
  * In `DrainProgress`, `uses` are its pools in any balancer, `shares` its virtual servers of IPVS, and `serving` those of them
- * that send it clients. `isActive`: that director has the clients. `own`: the entries of this server in a pool.
+ * that send it clients. `open` counts its established connections, and is undefined if unknown. `flows` counts its UDP entries.
+ * In a pool, `isActive` means that this director has the clients, and `own` are the entries of this server.
+ * A use has `share` for IPVS, and `membership` for a proxy.
  */
 
 import { addressesOf } from '@lvs/host/addresses'
@@ -37,7 +38,7 @@ import {
   type VirtualServerMembership,
 } from './progress.ts'
 
-function describe(shares: readonly VirtualServerMembership[], { host }: DrainProgress) {
+function describeShares(shares: readonly VirtualServerMembership[], { host }: DrainProgress) {
   const pools = shares.map(({ pool }) => pool)
   return {
     services: nameServices(pools),
@@ -59,7 +60,7 @@ function describeUses(uses: readonly PoolUse[], { host }: DrainProgress) {
   }
 }
 
-/** Reports that the server is the leader of a database. A drain takes the writers away from it, but gives them no other leader. */
+/** Reports that the server is the leader of a database. A drain takes the writers away, but gives them no other leader. */
 export function* judgeLeading({ host, leading }: DrainProgress): Generator<Concern> {
   const services = leading.flatMap(use => (use.isCertain ? use.services : []))
   if (services.length === 0) return
@@ -111,22 +112,24 @@ export function* judgeWeights(
  */
 export function* judgeClients(progress: DrainProgress): Generator<Concern> {
   const { host, uses, open, flows, sticky, remembered: saved, reusable } = progress
-  const busy = uses.filter(
+  const withConnections = uses.filter(
     ({ isActive, share, open }) =>
       isActive && (share ? share.own.some(({ entries }) => entries > 0) : open !== 0),
   )
-  const { directors: names, about } = describeUses(busy, progress)
+  const { directors: names, about } = describeUses(withConnections, progress)
   const directors: string = joinWords(names)
   const wait = elsewhere(fix('Wait, and ask again'))
   const list = elsewhere(
-    inspect(`List the connections on ${directors}`, formatConnections(busy) ?? 'ipvsadm -Lnc'),
+    inspect(`List the connections on ${directors}`, formatConnections(withConnections) ?? 'ipvsadm -Lnc'),
   )
-  const proxy: PoolUse | undefined = busy.find(({ membership, open }) => membership && open === undefined)
-  const uncounted: string = proxy
-    ? `${proxy.balancer.name} does not show the agent its connections`
+  const uncountedProxy: PoolUse | undefined = withConnections.find(
+    ({ membership, open }) => membership && open === undefined,
+  )
+  const uncounted: string = uncountedProxy
+    ? `${uncountedProxy.balancer.name} does not show the agent its connections`
     : `${directors} has entries for ${host.name}, but its agent does not report which of them are open`
   // If a proxy does not show its connections, that only matters once the server is drained.
-  if (open === undefined && !(proxy && uses.some(({ isServing }) => isServing)))
+  if (open === undefined && !(uncountedProxy && uses.some(({ isServing }) => isServing)))
     yield reportUncounted(uncounted, about, list, wait)
   const left = [(open ?? 0) > 0 && count(open ?? 0, 'open connection'), flows > 0 && count(flows, 'UDP flow')]
   if (left.some(Boolean))
@@ -140,15 +143,16 @@ export function* judgeClients(progress: DrainProgress): Generator<Concern> {
       values: { broken: open, flows },
     }
   if (sticky.length > 0) {
-    const own = describe(sticky, progress)
+    const ofSticky = describeShares(sticky, progress)
+    // It is only a WARNING if the sysctl is known to be 0, and the persistent clients were counted. Otherwise it is UNKNOWN.
     const isKnown = sticky.every(({ director }) => director.kernel?.settings.expire_quiescent_template === 0)
     yield {
       rule: 'clients-would-stay',
       state: isKnown && saved !== undefined ? 'WARNING' : 'UNKNOWN',
-      text: `${saved ? count(saved.clients, 'persistent client') : 'persistent clients'} of ${own.services} may come back, and fail`,
-      because: `weight 0 does not keep them away unless net.ipv4.vs.expire_quiescent_template is 1 on ${own.directors}`,
+      text: `${saved ? count(saved.clients, 'persistent client') : 'persistent clients'} of ${ofSticky.services} may come back, and fail`,
+      because: `weight 0 does not keep them away unless net.ipv4.vs.expire_quiescent_template is 1 on ${ofSticky.directors}`,
       actions: expireTemplates,
-      about: own.about,
+      about: ofSticky.about,
       values: { clients: saved?.clients, seconds: saved?.seconds },
     }
   }
@@ -161,6 +165,7 @@ export function* judgeClients(progress: DrainProgress): Generator<Concern> {
       actions: [
         wait,
         ...setOnDirectors([['net.ipv4.vs.conn_reuse_mode', 1]]).map(action =>
+          // The sysctl is an alternative to waiting. The step that makes it permanent (`isLasting`) follows it as it is.
           action.isLasting ? action : orElse(action),
         ),
       ],
@@ -172,6 +177,7 @@ export function* judgeClients(progress: DrainProgress): Generator<Concern> {
 /** Reports the impact that an earlier step already has: a VIP removed before the service has stopped, or a harmful weight 0. */
 export function* judgeOrder(progress: DrainProgress): Generator<Concern> {
   const { host, shares, serving, service, binding, open = 0 } = progress
+  // `binding` says whether the server has its VIPs on lo.
   const isRemoved = binding === 'removed' || binding === 'partly removed'
   if (isRemoved && service === 'runs') {
     const isAffecting = serving.length > 0 || open > 0
@@ -183,18 +189,19 @@ export function* judgeOrder(progress: DrainProgress): Generator<Concern> {
         : 'no client notices, although the order is wrong',
       because: `${host.name} lacks a VIP while its service runs, so its health checks still pass`,
       actions: [elsewhere(fix(`Stop the service on ${host.name} now, or add the VIP again`))],
-      about: describe(serving, progress).about,
+      about: describeShares(serving, progress).about,
     }
   }
+  // Drained: the file gives the server weight 0 (`real`), or the table does and no failing health check explains that.
   const drained = shares.filter(
     ({ isActive, own, pool }) =>
       isActive &&
       own.some(server => server.real?.weight === 0 || (server.weight === 0 && !isDown(server, pool))),
   )
   for (const [outcome, same] of Map.groupBy(drained, ({ pool }) => predictOutcome(pool).outcome)) {
-    const { services, directors, about } = describe(same, progress)
-    const isOwn = same.some(({ own }) => own.some(({ weight }) => weight === 0))
-    if (outcome === 'some refused' && isOwn) {
+    const { services, directors, about } = describeShares(same, progress)
+    const hasWeightZeroInTable = same.some(({ own }) => own.some(({ weight }) => weight === 0))
+    if (outcome === 'some refused' && hasWeightZeroInTable) {
       const scheduler = same[0]?.pool.scheduler ?? ''
       yield {
         rule: 'clients-would-be-refused',
@@ -224,23 +231,23 @@ export function* judgeOthers(progress: DrainProgress, cluster: Cluster): Generat
     pool.members.filter(({ address, real }) => real !== undefined && !host.addresses.includes(address)),
   )
   const name = (members: readonly SimulatedServer[]) => nameServers(cluster, addressesOf(members))
-  const out = name(others.filter(other => !isServing(other)))
+  const withoutClients = name(others.filter(other => !isServing(other)))
   const hosts = uniq([...name(others), ...namesOf(cluster.situation.directors)])
-  const busy = hosts.filter(
-    each => cluster.planned.includes(each) && !out.includes(each) && each !== host.name,
+  const inMaintenance = hosts.filter(
+    each => cluster.planned.includes(each) && !withoutClients.includes(each) && each !== host.name,
   )
-  if (serving.length === 0 || out.length + busy.length === 0) return
+  if (serving.length === 0 || withoutClients.length + inMaintenance.length === 0) return
   const reasons = [
-    out.length > 0 && `${withVerb(out, 'gets', 'get', 3)} no clients`,
-    busy.length > 0 && `${withVerb(busy, 'is', 'are', 3)} in maintenance`,
+    withoutClients.length > 0 && `${withVerb(withoutClients, 'gets', 'get', 3)} no clients`,
+    inMaintenance.length > 0 && `${withVerb(inMaintenance, 'is', 'are', 3)} in maintenance`,
   ]
   yield {
     rule: 'other-maintenance',
     state: 'WARNING',
-    text: `${joinWords([host.name, ...out, ...busy], 4)} are out at the same time`,
+    text: `${joinWords([host.name, ...withoutClients, ...inMaintenance], 4)} are out at the same time`,
     because: reasons.filter(Boolean).join(', and '),
-    actions: [elsewhere(fix(`Bring ${joinWords([...out, ...busy], 3)} back first`))],
-    about: describe(serving, progress).about,
+    actions: [elsewhere(fix(`Bring ${joinWords([...withoutClients, ...inMaintenance], 3)} back first`))],
+    about: describeShares(serving, progress).about,
   }
 }
 
@@ -251,7 +258,7 @@ export function* advisePersistence(progress: DrainProgress): Generator<Concern> 
       keepsClients(membership) && membership.director.kernel?.settings.expire_quiescent_template === 0,
   )
   if (memberships.length === 0) return
-  const { services, directors, about } = describe(memberships, progress)
+  const { services, directors, about } = describeShares(memberships, progress)
   yield {
     rule: 'drain-would-not-end',
     state: 'OK',

@@ -1,4 +1,4 @@
-/** Computes how far the drain of a server has come, from the IPVS tables, the pools of the proxies and the agent of the server. */
+/** Computes how far the drain of a server has come, from the IPVS tables, the pools of the proxies and its agent. */
 
 import { ipvs } from '@lvs/balancers/ipvs'
 import { type Balancer, listChosen, listServing } from '@lvs/balancers/pools'
@@ -105,6 +105,7 @@ export function findDrainProgress(cluster: Cluster, host: ServerOrHost): DrainPr
   }
 }
 
+/** Describes a virtual server as a `PoolUse`. It has no open connection with UDP, or if the server has no entry at all. */
 function describeShare(share: VirtualServerMembership): PoolUse {
   const { director, isActive, pool, own } = share
   const isIdle: boolean =
@@ -141,7 +142,10 @@ function listServices({ tree, pool }: Membership, { index }: Cluster): PoolUse['
   return pool.services.map(key => ({ key, vip: index.findServices(key)[0]?.vip, ...named }))
 }
 
-/** Returns the pool if the server is its leader, or may be. Another leader can only be chosen if the pool has another server. */
+/**
+ * Returns the pool if the server is its leader, or may be, and a director sends clients there (`active`, `unseen`).
+ * Another leader can only be chosen if the pool has another server. `isCertain`: the balancer is known to use this one.
+ */
 function findLeading(membership: Membership, cluster: Cluster): DrainProgress['leading'] {
   const { pool, own, active, unseen } = membership
   const serving = new Set(listServing(pool))
@@ -190,8 +194,8 @@ function findPersistentClients(
 }
 
 /**
- * Returns whether the service of the server runs and its VIPs are bound. Without an agent, a passing health check shows the
- * first.
+ * Returns whether the service of the server runs, the VIPs that it needs (with DR and TUN), and whether they are bound.
+ * Without an agent, the service counts as running if the server gets clients and has a health check that is not broken.
  */
 function readAgent(
   cluster: Cluster,
@@ -201,9 +205,9 @@ function readAgent(
   const { services, isFilesOnly } = cluster
   const isDirect = ({ real, isSorry }: SimulatedServer, { pool }: VirtualServerMembership) =>
     (isSorry ? pool.block.sorryServer : real)?.method !== 'NAT'
-  const marks = new Map(services.map(({ key, vip }) => [key, vip]))
+  const vipOfService = new Map(services.map(({ key, vip }) => [key, vip]))
   const direct = active.filter(share => share.own.some(server => isDirect(server, share)))
-  const vips = uniq(direct.flatMap(({ pool }) => pool.vip ?? marks.get(pool.key) ?? []))
+  const vips = uniq(direct.flatMap(({ pool }) => pool.vip ?? vipOfService.get(pool.key) ?? []))
   const isChecked = (member: SimulatedServer, { director, pool }: VirtualServerMembership) =>
     hasHealthCheck(member) && !findBrokenCheck(cluster, director.name, pool.key, member)
   const passes =

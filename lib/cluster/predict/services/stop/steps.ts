@@ -1,6 +1,7 @@
 /**
  * Lists the steps that take a server out of service, and marks those that are done.
- * In `DrainProgress`, `shares` are its virtual servers of IPVS. `uses` also has its pools in proxies: those with `membership`.
+ * In `DrainProgress`, `shares` are its virtual servers of IPVS, and `serving` those that send it clients. `uses` also has its
+ * pools in proxies: those with `membership`. `own` are its entries in a pool, and `isActive` marks a director with the clients.
  */
 
 import { ipvs } from '@lvs/balancers/ipvs'
@@ -41,7 +42,7 @@ export function listSteps(progress: DrainProgress, findings: Findings): WorkStep
 }
 
 /**
- * Lists only the steps before the service on a director stops.
+ * Lists only the steps before the service on a director stops. `isSeen`: the tables of all directors are known.
  * Its VIPs move in the meantime, so each other director may have clients.
  */
 export function listDrainSteps(progress: DrainProgress, isSeen: boolean): WorkStep[] {
@@ -80,7 +81,7 @@ function listServers(uses: readonly PoolUse[]): SwitchRequest['servers'] {
   return uses.flatMap(({ membership: each }) => each?.own.map(server => ({ pool: each.pool, server })) ?? [])
 }
 
-/** Returns a command that prints nothing once the server has no clients. */
+/** Returns a command that prints nothing once the server has no clients: that of its only balancer, or else ss. */
 function formatCount(uses: readonly PoolUse[]): string | undefined {
   const [[first] = [], other] = groupAlike(uses, ({ balancer }) => balancer.name)
   const request = { servers: listServers(uses), socket: first?.membership?.tree.socket }
@@ -112,7 +113,10 @@ function listUndrained(uses: readonly PoolUse[]): PoolUse[] {
   )
 }
 
-/** Drafts the drain: weight 0 on the standbys, then on the active directors, the proxies, and the wait for the connections. */
+/**
+ * Drafts the drain: weight 0 on the standbys, then on the active directors, the drain in the proxies, the wait for the
+ * connections, and maintenance in the proxies. `mayHaveClients` selects the pools of proxies whose connections to wait for.
+ */
 function* draftDrain(
   progress: DrainProgress,
   isSeen: boolean,
@@ -120,12 +124,12 @@ function* draftDrain(
 ): Generator<Draft> {
   const { host, uses, shares, serving, open } = progress
   // A director with the VIP of one service may be the standby of another.
-  const busy = new Set(shares.flatMap(({ director, isActive }) => (isActive ? director.name : [])))
+  const activeDirectors = new Set(shares.flatMap(({ director, isActive }) => (isActive ? director.name : [])))
   const { active = [], standby = [] } = Object.groupBy(shares, ({ director }) =>
-    busy.has(director.name) ? 'active' : 'standby',
+    activeDirectors.has(director.name) ? 'active' : 'standby',
   )
-  yield* drain(standby, host.name)
-  yield* drain(active, host.name)
+  yield* draftWeightZero(standby, host.name)
+  yield* draftWeightZero(active, host.name)
   const ofProxies: PoolUse[] = uses.filter(({ membership }) => membership)
   const undrained: PoolUse[] = listUndrained(ofProxies)
   for (const action of switchAll(undrained.length > 0 ? undrained : ofProxies, 'drain', host.name))
@@ -134,6 +138,7 @@ function* draftDrain(
   const isDrained: boolean = serving.length === 0 && undrained.length === 0
   const counted: PoolUse[] = ofProxies.filter(mayHaveClients)
   const where: string = counted.length === 0 ? '' : ` on ${nameDirectors(counted)}`
+  // The end of the wait is unknown without the tables or the count, and if a missing virtual server only seems to be drained.
   const isKnown: boolean = isSeen && open !== undefined && (!isDrained || !active.some(hidesWeight))
   const isIdle = isKnown ? isDrained && left === undefined : undefined
   yield [
@@ -150,6 +155,7 @@ function* draftDrain(
 function* draftSteps(progress: DrainProgress, { isSeen, short, hasStandby }: Findings): Generator<Draft> {
   const { host, uses, shares, leading, service, binding, vips } = progress
   yield* draftLeader(progress)
+  // The step that changes the leader covers the services of `leading`.
   const isShort: boolean = short.some(
     ({ key }) => !leading.some(({ services }) => services.some(service => service.key === key)),
   )
@@ -162,6 +168,7 @@ function* draftSteps(progress: DrainProgress, { isSeen, short, hasStandby }: Fin
     ]
   yield* draftDrain(progress, isSeen, ({ isActive }) => isActive)
   const ofProxies: PoolUse[] = uses.filter(({ membership }) => membership)
+  // A server that is only behind proxies has no step to stop its service, and none for keepalived.conf.
   if (shares.length === 0 && ofProxies.length > 0) yield [false, fix(`Do your work on ${host.name}`)]
   else
     yield [service === 'unknown' ? undefined : service === 'stopped', fix(`Stop the service on ${host.name}`)]
@@ -185,16 +192,17 @@ function hidesWeight({ own, pool }: VirtualServerMembership): boolean {
 }
 
 /** Drafts the step that gives the server weight 0 in these virtual servers. A sorry server needs none. */
-function drain(shares: readonly VirtualServerMembership[], host: string): Draft[] {
+function draftWeightZero(shares: readonly VirtualServerMembership[], host: string): Draft[] {
   const weighted = shares.filter(({ own }) => own.some(({ isSorry }) => !isSorry))
   if (weighted.length === 0) return []
   const directors = joinWords(uniq(weighted.map(({ director }) => director.name)))
   const serving = shares.filter(({ own }) => own.some(isServing))
+  // A hashing scheduler without its fallback flag refuses the clients of a server with weight 0.
   const hashed = serving.filter(({ pool }) => lacksFallback(pool))
   const isFailing = weighted.some(({ own, pool }) =>
     own.some(server => isDown(server, pool) && (server.real?.weight ?? 0) > 0),
   )
-  const unseen = weighted.filter(hidesWeight)
+  const missingInTable = weighted.filter(hidesWeight)
   const details = [
     serving.length > 0 && `it has a weight in ${nameServices(serving.map(({ pool }) => pool))}`,
     ...[...Map.groupBy(hashed, ({ pool }) => pool.scheduler)].map(([scheduler, same]) => {
@@ -202,12 +210,12 @@ function drain(shares: readonly VirtualServerMembership[], host: string): Draft[
       return `${lowerFirst(advice)} too, or weight 0 refuses some clients`
     }),
     serving.length === 0 && isFailing && 'only its failing health checks keep clients away',
-    unseen.length > 0 &&
-      `the table lacks ${nameServices(unseen.map(({ pool }) => pool))} now, so it shows no weight`,
+    missingInTable.length > 0 &&
+      `the table lacks ${nameServices(missingInTable.map(({ pool }) => pool))} now, so it shows no weight`,
   ]
   const action = ipvs.switchServers({ to: 'drain', directors, subject: host, servers: [] })
   const detail = details.filter(Boolean).join('; ') || undefined
-  const isUnknown: boolean = serving.length === 0 && unseen.length > 0
+  const isUnknown: boolean = serving.length === 0 && missingInTable.length > 0
   return action === undefined ? [] : [[isUnknown ? undefined : serving.length === 0, action, detail]]
 }
 
