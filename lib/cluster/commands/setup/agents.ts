@@ -31,10 +31,14 @@ export interface AgentSettings {
   readonly site: SiteFile
   /** The user of the monitoring system. */
   readonly owner: string
+  /** True to enable the privileged helper on each host too. */
   readonly opensHelper: boolean
 }
 
-/** Queries the directors for the hosts that need the agent. Throws `UserError` if no director sends its description. */
+/**
+ * Queries the directors for the hosts that need the agent. It reads the site file again, because an earlier step may have
+ * written it. Throws `UserError` if no director sends its description (`isIncomplete`).
+ */
 export async function findAgentTargets(
   session: SetupSession,
   file: SiteFile,
@@ -69,7 +73,8 @@ export async function prepareKey(
 }
 
 /**
- * Sets up the agent and its ssh key on one host. `opensHelper` enables the privileged helper too. Throws `UserError` on failure.
+ * Sets up the agent and its ssh key on one host. `give` runs the script there, and then tests a login with the key.
+ * `ids` sets the shell variables that identify the clusters of this monitoring host. Throws `UserError` on failure.
  */
 export async function setUpAgent(
   session: SetupSession,
@@ -87,6 +92,7 @@ export async function setUpAgent(
 export async function undoAgent(session: SetupSession, machine: Machine, keys: string): Promise<void> {
   const script = `user=${setupUser} ours=${quoteWord(keys)}\n${undoSteps}`
   const { stderr } = await session.runScript(machine, script)
+  // Show the lines in which the script says what it has kept, or that it has found nothing to remove.
   session.report(...(stderr.match(/^(?:.* stays?, because .*|This host has nothing .*)$/gm) ?? []))
 }
 

@@ -23,7 +23,11 @@ interface ModeChange {
   readonly steps: SetupStep[]
 }
 
-/** Plans the step that records the mode in an existing site file. The comments of the file stay. */
+/**
+ * Plans the step that writes the mode, its transport and the `more` edits to an existing site file. Its comments stay, but
+ * the lines that mark a real server as "no agent yet" are removed. There is no step without a file, or if it has this mode.
+ * Mode `classic` is the six checks by NRPE, and `cluster` is the cluster tool by ssh.
+ */
 export async function planModeChange(
   session: SetupSession,
   file: SiteFile,
@@ -38,6 +42,7 @@ export async function planModeChange(
   const changes: SiteEdit[] = edits.filter(([, value]) => value !== undefined)
   for (const [place, value] of changes) document.setIn(place, document.createNode(value, { flow: true }))
   const text: string = document.toString({ lineWidth: 0 })
+  // The rest of the plan must read the new text, although the step has not written it yet.
   session.plannedFiles.set(path, text)
   const step: SetupStep = {
     title: `Set these keys in ${path}: ${changes.map(([place]) => place.join('.')).join(', ')}`,
@@ -69,15 +74,19 @@ async function listClusterEdits(
   directors: readonly NamedDirector[],
   monitoring: MonitoringInstallation,
 ): Promise<SiteEdit[]> {
+  // `agents` are the hosts with the six checks. `hosts` are the host objects of Nagios or Icinga 2; `isOurs` means generated.
   const { agents } = new AgentRecord(session, cluster)
   const { hosts } = await callAsRoot(session, 'list', { monitoring, cluster })
-  const named: string[] = Object.values(site['real-servers']).flat()
-  const added = agents.filter(each => !each.isDirector && !each.addresses.some(one => named.includes(one)))
-  const existing: string[] = agents.flatMap(({ name }) =>
+  const listedAddresses: string[] = Object.values(site['real-servers']).flat()
+  const unlistedServers = agents.filter(
+    each => !each.isDirector && !each.addresses.some(one => listedAddresses.includes(one)),
+  )
+  const definedByUser: string[] = agents.flatMap(({ name }) =>
     !site['existing-hosts'].includes(name) && hosts.some(host => host.name === name && !host.isOurs)
       ? name
       : [],
   )
+  // A real server gets the user and the port that all directors have in common.
   const logins = new Map(
     agents.map(({ name, addresses }) => [
       name,
@@ -94,8 +103,8 @@ async function listClusterEdits(
   )
   const ssh = Object.entries((await writeSshSection(logins, jump, read)) ?? {})
   return [
-    ...added.map(({ name, addresses }): SiteEdit => [['real-servers', name], addresses]),
-    [['existing-hosts'], undefinedIfEmpty(existing) && [...site['existing-hosts'], ...existing]],
+    ...unlistedServers.map(({ name, addresses }): SiteEdit => [['real-servers', name], addresses]),
+    [['existing-hosts'], undefinedIfEmpty(definedByUser) && [...site['existing-hosts'], ...definedByUser]],
     ...ssh.map(([key, value]): SiteEdit => [['ssh', key], value]),
   ]
 }

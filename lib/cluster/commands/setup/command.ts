@@ -33,6 +33,7 @@ export async function runSetup(
 ): Promise<Result> {
   if (words.length === 0 || containsFlag(setupOptions, words, 'help'))
     return makeResult('UNKNOWN', setupHelp())
+  // With this flag, the setup has started itself as root or as the user of the monitoring system, for one request on stdin.
   if (words[0] === internalFlag) return makeResult('OK', await answerInternalCall(program.probes, signal))
   const terminal: Terminal = openTerminal()
   try {
@@ -48,17 +49,22 @@ export async function runSetup(
   }
 }
 
-/** Prints the plan, asks for confirmation, runs the steps and prints the result. Throws `UserError` if there is no plan. */
+/**
+ * Prints the plan, asks for confirmation, runs the steps and prints the result. Throws `UserError` if there is no plan.
+ * `plan.begin` prepares the steps, for example with the passwords for sudo. After a failed step, the exit code is UNKNOWN.
+ * Otherwise it is that of `lvs-checks status` if the plan has a `statusUser`, or else WARNING if the session has warnings.
+ */
 async function planAndRunSetup(session: SetupSession, options: SetupOptions): Promise<ExitCode> {
   const { terminal } = session
-  const work: string = nameSetupOperation(options)
+  const operation: string = nameSetupOperation(options)
   const directors = await readDirectors(session, options.director)
-  const site: SiteFile = await findSiteFile(options.cluster, directors, session.program.probes)
-  refuseOtherDirectors(site, directors)
-  let plan: SetupPlan = await choosePlanner(options, site)(session, options, site, directors)
+  const siteFile: SiteFile = await findSiteFile(options.cluster, directors, session.program.probes)
+  refuseOtherDirectors(siteFile, directors)
+  let plan: SetupPlan = await choosePlanner(options, siteFile)(session, options, siteFile, directors)
   printPlan(terminal, `The plan to ${plan.title}:`, plan)
-  if (site.site !== undefined && !options.undo)
-    terminal.print(`Your settings in ${site.path} stay as they are.`)
+  // `site` is the content of the site file, and is undefined until that file exists.
+  if (siteFile.site !== undefined && !options.undo)
+    terminal.print(`Your settings in ${siteFile.path} stay as they are.`)
   if (options['dry-run']) {
     printRemarks(session, [])
     return exitCodes.OK
@@ -66,7 +72,8 @@ async function planAndRunSetup(session: SetupSession, options: SetupOptions): Pr
   if (!options.yes) await confirm(terminal, 'nothing has changed')
   await plan.begin()
   terminal.print('')
-  // A first part only installs the package. The setup asks again if the rest changes other hosts or files (`subjects`).
+  // A plan with `planRest` only installs the package, without which the directors cannot report the facts for the rest.
+  // `subjects` are the hosts and files that a plan changes. The setup only asks again if the rest has new ones.
   if (plan.planRest !== undefined) {
     const { subjects: agreed = [], planRest } = plan
     const [failure] = (await runSteps(session, plan)).failures
@@ -84,19 +91,20 @@ async function planAndRunSetup(session: SetupSession, options: SetupOptions): Pr
   if (failures.length > 0) {
     printRemarks(session, [])
     for (const failure of failures) printFailure(terminal, failure)
+    // Only the steps of an undo have `left`: what remains if the step has failed or was skipped.
     for (const step of plan.steps) if (step.left && !done.has(step)) terminal.print(`Left: ${step.left}`)
     terminal.print(
-      `The ${work} is incomplete: ${count(failures.length, 'step has', 'steps have')} failed. Run this command again, and it continues.`,
+      `The ${operation} is incomplete: ${count(failures.length, 'step has', 'steps have')} failed. Run this command again, and it continues.`,
     )
     return exitCodes.UNKNOWN
   }
   const { hasChanged, warnings } = session
   const end: string = warnings.length === 0 ? '.' : `, but it has ${count(warnings.length, 'warning')}.`
   terminal.print(
-    `The ${work} ${hasChanged ? 'is complete' : 'was complete already, so nothing has changed'}${end}`,
+    `The ${operation} ${hasChanged ? 'is complete' : 'was complete already, so nothing has changed'}${end}`,
   )
   printRemarks(session, plan.listAdvice())
-  if (plan.statusUser !== undefined) return showStatus(session, site, plan.statusUser)
+  if (plan.statusUser !== undefined) return showStatus(session, siteFile, plan.statusUser)
   return warnings.length > 0 ? exitCodes.WARNING : exitCodes.OK
 }
 
@@ -105,6 +113,7 @@ function choosePlanner(options: SetupOptions, { site }: SiteFile): typeof planSe
   if (options.classic && options['no-classic'])
     throw new UserError('--classic and --no-classic exclude each other')
   if (options.undo) return planSetupUndo
+  // Classic means the six checks by NRPE. A site file with that mode keeps it without --classic.
   const isClassic: boolean = options.classic || (site?.mode === 'classic' && !options['no-classic'])
   if (options['replace-key'] && isClassic)
     throw new UserError('the six checks use NRPE, and have no key to replace')
@@ -141,7 +150,10 @@ async function confirm(terminal: Terminal, state: string): Promise<void> {
   )
 }
 
-/** Returns the errors of the steps that have failed, and the steps that have succeeded. */
+/**
+ * Runs the steps in order. Returns the errors of those that have failed, and the steps that have succeeded.
+ * A step is skipped unless all steps in its `needs` have succeeded. A failure ends the run, unless the step has `mayFail`.
+ */
 async function runSteps(
   session: SetupSession,
   { steps }: SetupPlan,

@@ -43,6 +43,7 @@ export const icingaListener: string = `${dirname(usualIcingaMain)}/features-enab
 
 /**
  * Finds the monitoring system. If this host has both, it chooses the one that runs.
+ * `format` limits the search to one system, and `directory` replaces its default directory for the objects.
  * Throws `UserError` if there is none, or no clear choice.
  */
 export async function findMonitoring(
@@ -78,6 +79,7 @@ export async function findMonitoring(
  */
 function refuseUnreadDirectory({ format, main, folder }: MonitoringInstallation): void {
   const text: string = format === 'nagios' ? readText(main) : ''
+  // There is nothing to test for Icinga 2, or if nagios.cfg cannot be read.
   if (text === '') return
   const included = [...text.matchAll(/^\s*cfg_dir\s*=(.*)$/gm)].map(([, path = '']) =>
     resolve(dirname(main), path.trim()),
@@ -114,6 +116,7 @@ async function findNagios(): Promise<MonitoringInstallation | undefined> {
 
 async function findIcinga(): Promise<MonitoringInstallation | undefined> {
   if (findProgram('icinga2') === undefined || !existsSync(dirname(usualIcingaMain))) return undefined
+  // `runAsAdmin` runs a script without sudo. The owner of the data directory is the user of Icinga 2.
   const answer: string = await runAsAdmin(thisMachine, `stat -c 'user %U' ${icingaData}; icinga2 --version`)
   const [, major = 0, minor = 0] = (/version: [rv]?(\d+)\.(\d+)/.exec(answer) ?? []).map(Number)
   return {
@@ -150,8 +153,8 @@ export function renderCallAs(user: string, ...words: readonly string[]): string 
 }
 
 /**
- * Chooses the monitoring system and the directory of the objects.
- * A later run uses those of the first one, because others would get a second copy of the objects.
+ * Chooses the monitoring system and the directory of the objects: by the options, or else as in the record of the `earlier` run.
+ * Throws `UserError` for another directory once the objects are loaded, because they would then exist twice.
  */
 export async function chooseMonitoring(
   { monitoring, out }: SetupOptions,
@@ -160,10 +163,10 @@ export async function chooseMonitoring(
 ): Promise<MonitoringInstallation> {
   // This file exists once the monitoring system has been reloaded with our objects.
   const isLoaded: boolean = existsSync(locateRecords(cluster).reload)
-  const keepsDirectory: boolean = (monitoring ?? earlier?.format) === earlier?.format
+  const isSameSystem: boolean = (monitoring ?? earlier?.format) === earlier?.format
   const found = await findMonitoring(
     monitoring ?? earlier?.format,
-    out ?? (keepsDirectory ? earlier?.folder : undefined),
+    out ?? (isSameSystem ? earlier?.folder : undefined),
   )
   if (isLoaded && earlier !== undefined && earlier.folder !== found.folder)
     throw new UserError(`the objects of ${cluster} are in ${earlier.folder}`, [
@@ -173,12 +176,13 @@ export async function chooseMonitoring(
   return found
 }
 
+/** Returns the notes for the end of the setup. --mail only goes into a new site file; `file.site` is set for an existing one. */
 export function adviseMonitoring(
   { title, unit, startsAtBoot }: MonitoringInstallation,
   file: SiteFile,
   { mail }: SetupOptions,
 ): string[] {
-  const ignored: string[] =
+  const ignoredAddresses: string[] =
     file.site === undefined ? [] : mail.filter(each => !file.site?.contacts?.mail?.includes(each))
   return [
     ...(startsAtBoot
@@ -187,7 +191,7 @@ export function adviseMonitoring(
     ...(findProgram('mail') === undefined
       ? [`${title} sends its e-mails with the program mail. Install it.`]
       : []),
-    ...ignored.map(
+    ...ignoredAddresses.map(
       each => `${each} gets no e-mail, because the site file stays as it is. Add it to contacts.mail there.`,
     ),
   ]

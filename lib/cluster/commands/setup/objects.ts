@@ -47,6 +47,7 @@ export async function reloadIfChanged(
   const stamp: string = locateRecords(cluster).reload
   // An earlier run may have ended between the files and the reload.
   await session.runHere(
+    // The mtime of `stamp` is the time of the last reload. An earlier run may have ended between the files and the reload.
     `if [ ! -e ${stamp} ] || [ -n "$(find ${quoteWords(files)} -newer ${stamp})" ]; then
   ${renderVerification(monitoring)}
   run systemctl reload-or-restart ${unit}
@@ -57,6 +58,7 @@ systemctl -q is-active ${unit} || run systemctl start ${unit}`,
   )
 }
 
+/** True if the site file has an option for a test request that may be secret, such as a password. */
 function hasSecrets(site: Site | undefined): boolean {
   const all = [
     site?.options.check_vip_service,
@@ -68,21 +70,22 @@ function hasSecrets(site: Site | undefined): boolean {
 /**
  * Plans the steps that remove the objects. They stay if the monitoring system rejects its configuration without them.
  * The reload is a step of its own, because it also reports a configuration that was invalid before.
- * `monitoring` is undefined if the monitoring system was uninstalled.
+ * `record` is that of the setup; it has `classicAgents` for the six checks. `monitoring` is undefined if it was uninstalled.
  */
 export function planObjectsUndo(
   session: SetupSession,
-  start: SetupRecord,
+  record: SetupRecord,
   monitoring: MonitoringInstallation | undefined,
   cluster: string,
 ): SetupStep[] {
-  const { format, folder } = start
+  const { format, folder } = record
   let isRemoved: boolean = false
   const removal: SetupStep = {
     title: `Remove the objects from ${folder}`,
     mayFail: true,
-    left: `the objects in ${start.classicAgents ? folder : locateFile(start, cluster)}. Their checks send alarms for each host without an agent.`,
+    left: `the objects in ${record.classicAgents ? folder : locateFile(record, cluster)}. Their checks send alarms for each host without an agent.`,
     async run() {
+      // A setup that was killed during its final test may have left this temporary configuration file.
       await session.runHere(`[ ! -e ${icingaListener} ] || run rm ${icingaListener}`)
       if ((await session.runHere(`ls -d ${quoteWord(folder)} 2>/dev/null || true`)) !== '')
         await session.runCommand(['objects', format, '--remove', '--cluster', cluster, '-o', folder])
@@ -103,6 +106,7 @@ export function planObjectsUndo(
       const effect: string =
         isRunning && format === 'nagios' ? 'stops at its next reload' : 'cannot start again'
       const problem = `the configuration of ${title} is invalid, so it ${effect}`
+      // Only a running system fails the step, because it still checks with the old objects.
       if (isRunning)
         throw new UserError(problem, [fix('Correct the errors that this shows', `sudo ${verify}`)])
       session.notes.push(`${problem}. See: sudo ${verify}`)
@@ -144,7 +148,10 @@ function adviseReload({ title, unit }: MonitoringInstallation): Hint {
   return [fix(`Correct the configuration of ${title}`), adviseLog(unit)]
 }
 
-/** Returns those of these hosts that the user's configuration already defines. Generated objects for them would be duplicates. */
+/**
+ * Returns those of these hosts that the user's configuration already defines. Generated objects for them would be duplicates.
+ * It returns none if the object file of this cluster exists, because the hosts that it would find may then be ours.
+ */
 export async function findExistingHosts(
   session: SetupSession,
   monitoring: MonitoringInstallation,
@@ -152,6 +159,7 @@ export async function findExistingHosts(
   names: readonly string[],
 ): Promise<string[]> {
   if (await hasObjects(session, monitoring, cluster)) return []
+  // The sources are the object cache of Nagios, or the configuration directories of Icinga 2.
   const sources: string = quoteWords(monitoring.sources)
   // The cache of Nagios may still have our hosts from before an undo. Their aliases end with the name of the cluster.
   const ofNagios = `sed -n '/^define host {/,/}/{ /host_name/h; /alias.* of ${cluster}$/{ s/.*//; h; }; /}/{ g; s/.*host_name[[:space:]]*//p; }; }' ${sources}`

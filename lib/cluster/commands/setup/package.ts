@@ -47,7 +47,7 @@ const withoutMirror = {
   rpm: "--setopt=install_weak_deps=False '--disablerepo=*'",
 } as const
 /** Matches the messages with which dnf, rpm and dpkg reject the signature of our package. grep reads this pattern too. */
-const unsigned: RegExp =
+const signatureRejection: RegExp =
   /lvs\.rpm is not (signed|installed|trusted)|nagios-plugins-lvs.* does not verify: .*signature|verification on package .*lvs\.deb failed/i
 
 /** The script that prints the `InstallationFacts`. Each line begins with "fact", because a shell profile may print other lines. */
@@ -84,7 +84,7 @@ export function readPackage(path: string): PackageFile {
 
 /**
  * Returns the file to install on a host; undefined if the host has this version or a newer one.
- * Throws `UserError` if no file fits.
+ * A file fits if it has the format of the host, and its name shows no other processor. Throws `UserError` if no file fits.
  */
 export function choosePackage(
   host: string,
@@ -93,9 +93,9 @@ export function choosePackage(
 ): PackageFile | undefined {
   if (facts.version !== undefined && facts.version.localeCompare(version, 'en', { numeric: true }) >= 0)
     return undefined
-  const isForOther = (path: string): boolean =>
+  const isForOtherProcessor = (path: string): boolean =>
     Object.entries(processors).some(([name, words]) => name !== facts.processor && words.test(basename(path)))
-  const file = files.find(({ path, format }) => format === facts.format && !isForOther(path))
+  const file = files.find(({ path, format }) => format === facts.format && !isForOtherProcessor(path))
   if (file !== undefined) return file
   const problem: string =
     facts.version === undefined
@@ -106,7 +106,11 @@ export function choosePackage(
   ])
 }
 
-/** Copies a package to a host and installs it. The host records the new packages, for the undo. */
+/**
+ * Copies a package to a host and installs it. If that fails, it tries again without optional packages, unless the installer
+ * has rejected the signature. The shell function `note_packages` runs the installer with its output in `$record/log`, and adds
+ * each new package to `$record/changes`, for the undo. Throws `UserError` on failure.
+ */
 export async function installPackage(
   session: SetupSession,
   machine: Machine,
@@ -117,17 +121,17 @@ export async function installPackage(
   const [, folder] = /^folder (\/.+)$/m.exec(copied.stdout) ?? []
   if (folder === undefined)
     throw new UserError(`cannot copy the package to ${machine.name}`, undefined, copied.stderr.split('\n', 3))
-  const { installer, file: own } = file.format === 'deb' ? systems.debian : systems.redhat
+  const { installer, file: fileOptions } = file.format === 'deb' ? systems.debian : systems.redhat
   const script = `user=${setupUser} folder=${quoteWord(folder)}
 {
 ${hostScriptPrelude}
 ${grantFunctions}
   start_record
   step=${quoteWord(`install ${basename(file.path)}`)}
-  install_file() { note_packages ${installer} ${own.install} "$@" "$folder/lvs.${file.format}"; }
+  install_file() { note_packages ${installer} ${fileOptions.install} "$@" "$folder/lvs.${file.format}"; }
   if ! install_file; then
     step="$step, without optional packages"
-    if grep -qiE ${quoteWord(unsigned.source)} $record/log || ! install_file ${withoutMirror[file.format]}; then
+    if grep -qiE ${quoteWord(signatureRejection.source)} $record/log || ! install_file ${withoutMirror[file.format]}; then
       step=${quoteWord(`install ${basename(file.path)}`)}
       cat $record/log >&2; rm -r "$folder"; exit 1
     fi
@@ -148,7 +152,7 @@ ${grantFunctions}
 
 /** Returns an error if the last lines of the installer say that it rejects the signature of the package. */
 export function explainUnsigned(host: string, path: string, lines: readonly string[]): UserError | undefined {
-  const reasons: string[] = lines.filter(line => unsigned.test(line))
+  const reasons: string[] = lines.filter(line => signatureRejection.test(line))
   if (reasons.length === 0) return undefined
   return new UserError(
     `${host} refuses ${basename(path)}, because it is not signed with a key that this host trusts`,
@@ -157,6 +161,7 @@ export function explainUnsigned(host: string, path: string, lines: readonly stri
   )
 }
 
+/** Plans the installation of the result of `choosePackage`. There is no step without a file. */
 export function planInstall(
   session: SetupSession,
   machine: Machine,

@@ -52,66 +52,80 @@ import { addTarget, findCommonJump, writeSshSection } from './ssh-settings.ts'
 import { planVerification } from './verify/step.ts'
 import type { ServiceToVerify } from './verify/verify-services.ts'
 
-/** Builds the plan of a setup. It logs in to the directors, but changes nothing. Throws `UserError` if the setup is impossible. */
+/**
+ * Builds the plan that sets up the cluster tool, with agents by ssh. It logs in to the directors, but changes nothing.
+ * If the cluster has the six checks by NRPE ("classic"), the plan changes the site file, and removes those checks last.
+ * In a `SiteFile`, `site` is the parsed content, and is undefined until the file exists. `earlier` is the last run's record.
+ * Throws `UserError` if the setup is impossible.
+ */
 export async function planSetup(
   session: SetupSession,
   options: SetupOptions,
-  given: SiteFile,
+  originalFile: SiteFile,
   directors: readonly NamedDirector[],
 ): Promise<SetupPlan> {
-  const files: PackageFile[] = options.package.map(readPackage)
-  const earlier: SetupRecord | undefined = readSetupRecord(given.cluster)
-  const monitoring: MonitoringInstallation = await chooseMonitoring(options, given, earlier)
-  const { file: site, steps: modeChange } = await planLeavingClassic(session, given, directors, monitoring)
-  refuseUnsupportedSite(site)
-  const classicRecord = new AgentRecord(session, site.cluster)
+  const packages: PackageFile[] = options.package.map(readPackage)
+  const earlier: SetupRecord | undefined = readSetupRecord(originalFile.cluster)
+  const monitoring: MonitoringInstallation = await chooseMonitoring(options, originalFile, earlier)
+  const { file: siteFile, steps: modeChange } = await planLeavingClassic(
+    session,
+    originalFile,
+    directors,
+    monitoring,
+  )
+  refuseUnsupportedSite(siteFile)
+  const classicRecord = new AgentRecord(session, siteFile.cluster)
+  // A real server that has the six checks gets an agent even without --real-servers.
   const includesRealServers: boolean =
     options['real-servers'] || classicRecord.agents.some(({ isDirector }) => !isDirector)
+  // "Door" is the privileged helper. --no-door of an earlier run still applies.
   const opensHelper: boolean = !options['no-door'] && earlier?.opensDoor !== false
   const machines: Machine[] = directors.map(({ machine }) => machine)
   const facts: InstallationFacts[] = []
   const installs: SetupStep[] = []
   // ssh may ask for a passphrase or about a host key, so it logs in to one host after the other.
   for (const machine of machines) {
-    const own: InstallationFacts = await readFacts(machine)
-    facts.push(own)
-    installs.push(...planInstall(session, machine, choosePackage(machine.name, own, files)))
+    const hostFacts: InstallationFacts = await readFacts(machine)
+    facts.push(hostFacts)
+    installs.push(...planInstall(session, machine, choosePackage(machine.name, hostFacts, packages)))
   }
   // A director without the package cannot describe its real servers, so they come from its IPVS table then.
   const findAddresses = async (): Promise<string[]> =>
     installs.length === 0
-      ? queryRealServerAddresses(session, site, directors)
+      ? queryRealServerAddresses(session, siteFile, directors)
       : readAddresses(facts, directors)
   const servers = includesRealServers ? await listServers(session, await findAddresses(), directors) : []
   const agents = new AgentPlanner(session, directors, {
-    site,
+    site: siteFile,
     owner: monitoring.user,
     opensHelper,
   })
   const serve: SetupStep[] = options['no-serve'] ? [] : await planServe(session, monitoring)
   return {
-    title: `set up the monitoring of ${site.cluster} in ${monitoring.title}`,
+    title: `set up the monitoring of ${siteFile.cluster} in ${monitoring.title}`,
     steps: [
       ...installs,
-      ...(site.site === undefined
-        ? [await planSite(session, site, directors, monitoring, options.mail)]
+      ...(siteFile.site === undefined
+        ? [await planSite(session, siteFile, directors, monitoring, options.mail)]
         : modeChange),
       ...directors.map(director => agents.planDirector(director)),
-      ...servers.map(server => agents.planServer(server, files)),
-      planObjects(session, monitoring, site),
+      ...servers.map(server => agents.planServer(server, packages)),
+      planObjects(session, monitoring, siteFile),
       ...serve,
-      planVerification(session, monitoring, site, 'agent', () => agents.listReady()),
+      planVerification(session, monitoring, siteFile, 'agent', () => agents.listReady()),
       ...(await planRemovals(session, classicRecord, classicRecord.agents, directors)),
     ],
+    // This runs after the confirmation: it gets the passwords for sudo, and saves the record for the undo.
     async begin() {
-      const hadObjects: boolean = await hasObjects(session, monitoring, site.cluster)
+      const hadObjects: boolean = await hasObjects(session, monitoring, siteFile.cluster)
       await session.becomeRoot(machines)
       const addresses: string[] =
-        site.site === undefined ? [] : [...matchDirectors(site.site, directors).keys()]
+        siteFile.site === undefined ? [] : [...matchDirectors(siteFile.site, directors).keys()]
       // Objects and agents from before the first setup were made by hand, and the undo keeps them. So the earlier record wins.
+      // A host has an agent if its host keys are saved here.
       const hadAgents: boolean = addresses.some(address => existsSync(locateHostKeys(address)))
       const { format, folder } = monitoring
-      const start: SetupRecord = {
+      const record: SetupRecord = {
         hadObjects,
         hadAgents,
         ...earlier,
@@ -120,15 +134,16 @@ export async function planSetup(
         opensDoor: opensHelper,
         classicAgents: undefinedIfEmpty([...classicRecord.agents]),
       }
-      await session.runHere(`${renderRecordSaving(site.cluster, start)}
-rm -f ${locateRecords(site.cluster).undone}
+      // `undone` lists the hosts that an incomplete undo has finished. The last line may keep later runs from enabling serve.
+      await session.runHere(`${renderRecordSaving(siteFile.cluster, record)}
+rm -f ${locateRecords(siteFile.cluster).undone}
 ${renderServeDecision(options['no-serve'], serve, monitoring)}`)
     },
     statusUser: monitoring.user,
     listAdvice: () => [
       ...agents.aboutOldKey,
       ...agents.adviseRest(servers, options),
-      ...adviseMonitoring(monitoring, site, options),
+      ...adviseMonitoring(monitoring, siteFile, options),
     ],
   }
 }
@@ -137,11 +152,12 @@ ${renderServeDecision(options['no-serve'], serve, monitoring)}`)
 class AgentPlanner {
   /** Names the hosts that this run has left with an old key. */
   aboutOldKey: string[] = []
-  readonly #visited = new Set<AgentTarget>()
+  readonly #setUpInThisRun = new Set<AgentTarget>()
   readonly #session: SetupSession
   readonly #directors: readonly NamedDirector[]
   readonly #settings: AgentSettings
-  #needed: readonly AgentTarget[] | undefined
+  /** The hosts that need an agent, according to the directors. undefined until a step has queried them. */
+  #targets: readonly AgentTarget[] | undefined
 
   constructor(session: SetupSession, directors: readonly NamedDirector[], settings: AgentSettings) {
     this.#session = session
@@ -149,6 +165,7 @@ class AgentPlanner {
     this.#settings = settings
   }
 
+  /** Plans the step for a director. Only the first director has the details, which are the same for all hosts. */
   planDirector(director: NamedDirector): SetupStep {
     const { machine } = director
     const details: string[] = [
@@ -161,7 +178,7 @@ class AgentPlanner {
       title: `Set up the agent on ${machine.name}`,
       details: director === this.#directors[0] ? details : [],
       run: async () => {
-        const target = (await this.#list()).find(target => target.machine === machine)
+        const target = (await this.#queryTargets()).find(target => target.machine === machine)
         if (target === undefined)
           throw new UserError(`${this.#settings.site.path} has another address for ${machine.name}`, [
             fix('Give this director its name from the command line there'),
@@ -171,18 +188,22 @@ class AgentPlanner {
     }
   }
 
-  planServer({ address, title, machine }: SetupServer, files: readonly PackageFile[]): SetupStep {
+  /** Plans the step for a real server. Its failure does not end the setup. */
+  planServer({ address, title, machine }: SetupServer, packages: readonly PackageFile[]): SetupStep {
     const session: SetupSession = this.#session
-    const install: string = files.length === 0 ? '' : ', install the package if needed,'
+    const install: string = packages.length === 0 ? '' : ', install the package if needed,'
     return {
       title: `Log in to the real server ${title}${install} and set up its agent`,
       mayFail: true,
       run: async () => {
-        const target = (await this.#list()).find(target => target.address === address && !target.isDirector)
+        const target = (await this.#queryTargets()).find(
+          target => target.address === address && !target.isDirector,
+        )
         if (target === undefined)
           return session.report('Skipped: the site file needs no agent at this address.')
-        const file: PackageFile | undefined = choosePackage(machine.name, await readFacts(machine), files)
+        const file: PackageFile | undefined = choosePackage(machine.name, await readFacts(machine), packages)
         await session.becomeRoot([machine])
+        // This records the host for the undo, so it comes before the first change there.
         await prepareKey(session, address, this.#settings)
         if (file !== undefined) await installPackage(session, machine, file)
         await this.#setUp(machine, target)
@@ -191,8 +212,9 @@ class AgentPlanner {
     }
   }
 
+  /** Returns a note about the real servers that need an agent, have none, and are not `listed` in the plan. */
   adviseRest(listed: readonly SetupServer[], options: SetupOptions): string[] {
-    const names: string[] = (this.#needed ?? [])
+    const names: string[] = (this.#targets ?? [])
       .filter(({ isDirector, address }) => !isDirector && !listed.some(each => each.address === address))
       .flatMap(({ name, address }) => (existsSync(locateHostKeys(address)) ? [] : name))
     if (names.length === 0) return []
@@ -202,28 +224,32 @@ class AgentPlanner {
       : [`${subject} Run this command again with --real-servers.`]
   }
 
-  /** Lists the agent services of the hosts that this run or an earlier one has set up. Only such hosts have saved host keys. */
+  /**
+   * Lists the agent services of the hosts that this run or an earlier one has set up. Only such hosts have saved host keys.
+   * The service of a host that this run has not set up `mayBeMissing` in the objects.
+   */
   listReady(): ServiceToVerify[] {
-    return (this.#needed ?? [])
+    return (this.#targets ?? [])
       .filter(({ address }) => existsSync(locateHostKeys(address)))
       .map(target => ({
         host: target.name,
         service: agentServices.ssh,
         address: target.address,
-        mayBeMissing: !this.#visited.has(target),
+        mayBeMissing: !this.#setUpInThisRun.has(target),
       }))
   }
 
   async #setUp(machine: Machine, target: AgentTarget): Promise<void> {
     await setUpAgent(this.#session, machine, target, this.#settings)
-    this.#visited.add(target)
+    this.#setUpInThisRun.add(target)
+    // This shell function prints a sentence if hosts still have an old key. Otherwise it ends a replacement of the key.
     const rest: string = await new SshKeyInstaller(this.#session, this.#settings.owner).run('end_replacement')
     this.aboutOldKey = rest === '' ? [] : [rest]
   }
 
-  async #list(): Promise<readonly AgentTarget[]> {
-    this.#needed ??= await findAgentTargets(this.#session, this.#settings.site, this.#directors)
-    return this.#needed
+  async #queryTargets(): Promise<readonly AgentTarget[]> {
+    this.#targets ??= await findAgentTargets(this.#session, this.#settings.site, this.#directors)
+    return this.#targets
   }
 }
 
@@ -243,7 +269,7 @@ async function planSite(
     directors.map(({ login }) => login),
     session.readSshConfig,
   )
-  const given = {
+  const initOptions = {
     ...makeOptionsWithoutSite(cluster, directors),
     'ssh-option': jump === undefined ? [] : [`ProxyJump=${jump}`],
   }
@@ -255,34 +281,35 @@ async function planSite(
     title: `Ask the directors, and write ${path}`,
     details: jump === undefined ? [] : aboutJump,
     async run() {
-      const found: SiteDraft = await session.ask(
+      // `examineCluster` is the work of `lvs-checks init`. With `false`, the site file is for ssh instead of NRPE.
+      const draft: SiteDraft = await session.ask(
         address => findDirector(directors, address)?.machine,
-        context => examineCluster(given, false, path, context),
+        context => examineCluster(initOptions, false, path, context),
       )
-      const logins: Map<string, AdminLogin> = await listLogins(session, found, directors)
-      const servers: string[] = [...logins.keys()].slice(directors.length)
+      const logins: Map<string, AdminLogin> = await listLogins(session, draft, directors)
+      const serverNames: string[] = [...logins.keys()].slice(directors.length)
       const existing: string[] = await findExistingHosts(session, monitoring, cluster, [
         ...logins.keys(),
-        ...found.unreachable,
+        ...draft.unreachable,
       ])
       const settings = {
-        ...found.settings,
+        ...draft.settings,
         ssh: await writeSshSection(logins, jump, session.readSshConfig),
         contacts: mail.length === 0 ? undefined : { mail },
         'existing-hosts': undefinedIfEmpty(existing),
       }
       const text: string = renderSite({
-        ...found,
+        ...draft,
         directors: await Promise.all(
-          found.directors.map(director =>
+          draft.directors.map(director =>
             addTarget(director, logins.get(director.name), session.readSshConfig),
           ),
         ),
-        withoutAgent: servers,
+        withoutAgent: serverNames,
         settings: Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== undefined)),
       })
       await writeNewSite(session, file, text)
-      session.report(...describeDraft(found))
+      session.report(...describeDraft(draft))
     },
   }
 }
@@ -290,11 +317,12 @@ async function planSite(
 /** Returns the administrator's login for each host, by its name in the site file. The directors come first, in their order. */
 async function listLogins(
   session: SetupSession,
-  found: SiteDraft,
+  draft: SiteDraft,
   directors: readonly NamedDirector[],
 ): Promise<Map<string, AdminLogin>> {
-  const logins = new Map(directors.map(({ login }, at) => [found.directors[at]?.name ?? login.host, login]))
-  const servers = found.realServers.filter(({ key }) => !logins.has(key) && !found.unreachable.includes(key))
+  const logins = new Map(directors.map(({ login }, at) => [draft.directors[at]?.name ?? login.host, login]))
+  // `key` is the name of a server, and `value` has its addresses. Skip the directors, and servers that only the directors reach.
+  const servers = draft.realServers.filter(({ key }) => !logins.has(key) && !draft.unreachable.includes(key))
   const listed = await listServers(
     session,
     servers.flatMap(({ value }) => value?.[0] ?? []),

@@ -34,7 +34,10 @@ export interface SetupServer {
   readonly machine: Machine
 }
 
-/** Runs work that queries the directors of the site file. The work sees that file as if each real server had an agent. */
+/**
+ * Runs work that queries the directors of the site file, with the administrator's logins. `site` is undefined without a file.
+ * The work sees that file without its "no agent yet" lines, as if each real server had an agent.
+ */
 export async function queryWithSiteFile<Answer>(
   session: SetupSession,
   { path, site }: SiteFile,
@@ -53,12 +56,15 @@ export async function queryRealServerAddresses(
   directors: readonly NamedDirector[],
 ): Promise<string[]> {
   await session.becomeRoot(directors.map(({ machine }) => machine))
-  const bare = makeOptionsWithoutSite(file.cluster, directors)
-  const given = file.site === undefined ? bare : { ...bare, config: [], site: file.path }
+  // The directors come from the site file, or without one from the command line (`config`).
+  const withoutSite = makeOptionsWithoutSite(file.cluster, directors)
+  const given = file.site === undefined ? withoutSite : { ...withoutSite, config: [], site: file.path }
   return queryWithSiteFile(session, file, directors, async context => {
     const found = await findCluster(given, context)
+    // This throws unless each director has sent its configuration.
     refuseSilent(found, context.probes)
     const all = nameDirectors(found.sources)
+    // Skip a director that is its own real server, and servers that the site file lists under `unreachable-hosts`.
     return listRealServers(all, listVirtualServices(all), found.site, new Set())
       .filter(({ isDirector, isUnreachable }) => !isDirector && !isUnreachable)
       .flatMap(({ addresses }) => addresses[0] ?? [])
@@ -92,8 +98,9 @@ export function findCommonLogin(directors: readonly NamedDirector[]): Omit<Admin
 }
 
 /**
- * Chooses for each address the name by which the administrator logs in.
- * The real servers get the user and the port of the directors.
+ * Chooses for each address the name by which the administrator logs in, with the user and the port of the directors.
+ * The name is its alias in ~/.ssh/config if it has exactly one, or else its full or short host name if ssh knows that host key.
+ * A name only counts if it leads to this address. Otherwise the login uses the address.
  */
 export function listServers(
   session: SetupSession,
@@ -102,6 +109,7 @@ export function listServers(
 ): Promise<SetupServer[]> {
   const { user, port } = findCommonLogin(directors)
   return session.ask(
+    // This work logs in to no host.
     () => undefined,
     async context => {
       const [hostNames, aliases] = await Promise.all([
@@ -109,12 +117,13 @@ export function listServers(
         readAliases(context),
       ])
       return runInTurns(addresses.toSorted(), async address => {
-        const full: string | undefined = hostNames.get(address)
-        const names: string[] = full === undefined ? [] : [full, full.split('.', 1).join()]
-        const named: string[] = aliases.flatMap(({ alias, target }) =>
+        const fullName: string | undefined = hostNames.get(address)
+        const names: string[] = fullName === undefined ? [] : [fullName, fullName.split('.', 1).join()]
+        const ownAliases: string[] = aliases.flatMap(({ alias, target }) =>
           [address, ...names].includes(target) ? alias : [],
         )
-        const candidates: string[] = named.length === 1 ? named : await filterKnownHosts(names, context)
+        const candidates: string[] =
+          ownAliases.length === 1 ? ownAliases : await filterKnownHosts(names, context)
         const host: string = (await findNameForAddress(candidates, address, context)) ?? address
         const login: AdminLogin = { host, user, port }
         const title: string = host === address ? address : `${host} (${address})`
@@ -124,7 +133,7 @@ export function listServers(
   )
 }
 
-/** Returns the Host names in ~/.ssh/config, each with the host that it stands for. */
+/** Returns the first plain name of each Host line in ~/.ssh/config and its includes, with the host that it stands for. */
 function readAliases({ probes, deadline }: Context): Promise<{ alias: string; target: string }[]> {
   const directory = `${homedir()}/.ssh`
   const main: string = readText(`${directory}/config`)

@@ -21,11 +21,12 @@ export const sharedRecords = {
   authority: `${recordDirectory}/authority`,
 } as const
 
+/** The extension of the main record of a cluster, whose content is a `SetupRecord`. */
 const startEnding: string = '.json'
 
 /** The paths of the record files of one cluster. */
 export interface SetupRecordPaths {
-  /** Exists as soon as the setup has begun. */
+  /** The `SetupRecord`. It exists as soon as the setup has begun. */
   readonly start: string
   /** Its mtime is the time of the last reload. */
   readonly reload: string
@@ -82,7 +83,7 @@ const startSchema = z.object({
 
 export type SetupRecord = z.output<typeof startSchema>
 
-/** Loads the record of the first setup of a cluster; undefined if none has begun. Throws `UserError` if the file is damaged. */
+/** Loads the record of the setup of a cluster; undefined if none has begun. Throws `UserError` if the file is damaged. */
 export function readSetupRecord(cluster: string): SetupRecord | undefined {
   const path: string = locateRecords(cluster).start
   const text: string = readText(path)
@@ -93,7 +94,10 @@ export function readSetupRecord(cluster: string): SetupRecord | undefined {
   }
 }
 
-/** Returns the shell lines that save the record of a cluster. */
+/**
+ * Returns the shell lines that save the record of a cluster. The shell function `write` leaves a file with the same text alone,
+ * so the keys are sorted. Its stderr is dropped, so that the setup does not report the record as a change.
+ */
 export function renderRecordSaving(cluster: string, record: SetupRecord): string {
   const sorted = Object.entries(record).toSorted(([one], [other]) => (one < other ? -1 : 1))
   return `mkdir -p ${recordDirectory}

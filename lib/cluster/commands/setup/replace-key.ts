@@ -21,7 +21,11 @@ import { matchDirectors, type SiteFile } from './site.ts'
 import { planVerification } from './verify/step.ts'
 import type { ServiceToVerify } from './verify/verify-services.ts'
 
-/** Builds the plan of `lvs-checks setup --replace-key`. Throws `UserError` if this host has no record of a setup for the cluster. */
+/**
+ * Builds the plan of `lvs-checks setup --replace-key`: make a new key, replace the old one on each host, remove it here, and
+ * let the monitoring system check the agents. All clusters of this monitoring host share the key, so `holders` has the hosts
+ * of all of them. `hasBegun` is true if an earlier run has made the new key. Throws `UserError` if the cluster has no setup.
+ */
 export async function planNewKey(
   session: SetupSession,
   _: SetupOptions,
@@ -29,22 +33,22 @@ export async function planNewKey(
   directors: readonly NamedDirector[],
 ): Promise<SetupPlan> {
   const { path, cluster, site } = file
-  const start: SetupRecord | undefined = readSetupRecord(cluster)
-  if (start === undefined || site === undefined)
+  const record: SetupRecord | undefined = readSetupRecord(cluster)
+  if (record === undefined || site === undefined)
     throw new UserError(`this host has no record of a setup for the cluster ${cluster}`, [
       fix(
         'Check --cluster. After a setup by hand, use',
         `sudo lvs-checks ssh-setup --site ${quoteWord(path)} --replace-key --run`,
       ),
     ])
-  const monitoring: MonitoringInstallation = await findMonitoring(start.format, start.folder)
+  const monitoring: MonitoringInstallation = await findMonitoring(record.format, record.folder)
   const { holders, hasBegun } = await planReplacement(path, session.program.probes)
   const keys = new SshKeyInstaller(session, monitoring.user)
-  const named = matchDirectors(site, directors)
+  const directorsByAddress = matchDirectors(site, directors)
   const steps: SetupStep[] = []
   for (const holder of holders) {
     const machine: Machine =
-      named.get(holder.address)?.machine ?? (await openOther(session, holder, directors))
+      directorsByAddress.get(holder.address)?.machine ?? (await openOther(session, holder, directors))
     steps.push(planHolder(keys, holder, machine))
   }
   const begin: SetupStep = {
@@ -55,22 +59,25 @@ export async function planNewKey(
   const end: SetupStep = {
     title: 'Remove the old key from this host',
     async run() {
-      const rest: string = await keys.run('end_replacement')
-      if (rest !== '') throw new UserError('the old key is not removed everywhere', undefined, [rest])
+      // This shell function removes the old key, or else prints which hosts may still have it.
+      const remark: string = await keys.run('end_replacement')
+      if (remark !== '') throw new UserError('the old key is not removed everywhere', undefined, [remark])
     },
   }
+  // The final test only covers this cluster. A real server may have the key although it has left the objects (`mayBeMissing`).
   const servers: KeyHolder[] = holders.filter(
-    holder => holder.site.cluster === cluster && !named.has(holder.address),
+    holder => holder.site.cluster === cluster && !directorsByAddress.has(holder.address),
   )
   const agents: ServiceToVerify[] = [...listDirectors(site), ...servers].map(({ name, address }) => ({
     host: name,
     service: agentServices.ssh,
     address,
-    mayBeMissing: !named.has(address),
+    mayBeMissing: !directorsByAddress.has(address),
   }))
   return {
     title: 'replace the key of this monitoring host',
     steps: [begin, ...steps, end, planVerification(session, monitoring, file, 'agent', () => agents)],
+    // Let sudo ask for its password before the first step.
     begin: async () => void (await session.runHere('true')),
     listAdvice: () => (holders.some(holder => listJumps(holder.site).length > 0) ? [jumpAdvice] : []),
   }

@@ -26,8 +26,11 @@ export interface RootCall {
   readonly signal?: AbortSignal
 }
 
+/** The prompt that sudo prints on stderr. */
 const prompt: string = 'lvs-checks:password:'
+/** The first line that the shell prints on stderr. It ends with the uid, so it only matches for root. */
 const greeting: string = 'lvs-checks:0\n'
+/** How much of stdout, and of stderr, is kept. */
 const outputLimit: number = 64_000_000
 const messageLimit: number = 100_000
 
@@ -40,10 +43,12 @@ export async function runAsRoot(
   passwords: Passwords,
   call: RootCall,
 ): Promise<CommandResult> {
-  const choose = `if [ "$(id -u)" = 0 ]; then exec sh -c "$0"; else exec sudo -S -p ${prompt} sh -c "$0"; fi`
+  // `$0` is the command `asRoot`. sudo -S reads the password from stdin.
+  const startAsRoot = `if [ "$(id -u)" = 0 ]; then exec sh -c "$0"; else exec sudo -S -p ${prompt} sh -c "$0"; fi`
   const asRoot = `echo "lvs-checks:$(id -u)" >&2; cd /; ${call.line}`
-  const child = machine.start(quoteWords(['sh', '-c', choose, asRoot]))
-  let [messages, isRoot, prompts, shown] = ['', false, 0, 0]
+  const child = machine.start(quoteWords(['sh', '-c', startAsRoot, asRoot]))
+  // `messages` is stderr so far, and `shownLength` the part of it that `showChanges` has handled. `prompts` counts those of sudo.
+  let [messages, isRoot, prompts, shownLength] = ['', false, 0, 0]
   const answer = async (rejected: number): Promise<void> => {
     const password: string | undefined = await passwords.find(machine.name, rejected)
     if (password === undefined) child.stdin.end()
@@ -51,10 +56,11 @@ export async function runAsRoot(
   }
   const showChanges = (): void => {
     const end: number = messages.lastIndexOf('\n') + 1
-    for (const [, change = ''] of messages.slice(shown, end).matchAll(/^\+ (.*)$/gm)) call.onChange?.(change)
-    // Only the end explains a failure.
+    for (const [, change = ''] of messages.slice(shownLength, end).matchAll(/^\+ (.*)$/gm))
+      call.onChange?.(change)
+    // Keep only the end of stderr, which explains a failure.
     const cut: number = Math.max(0, messages.length - messageLimit)
-    ;[messages, shown] = [messages.slice(cut), Math.max(0, end - cut)]
+    ;[messages, shownLength] = [messages.slice(cut), Math.max(0, end - cut)]
   }
   child.stderr.setEncoding('utf8').on('data', (part: string) => {
     messages += part
@@ -71,6 +77,7 @@ export async function runAsRoot(
   using _ = call.signal && addAbortListener(call.signal, () => child.kill())
   const result = await collectStdout(child)
   if (isRoot) return { ...result, stderr: messages }
+  // No root shell has started. 255 is the exit code with which ssh reports its own failure.
   const message: string = messages.replaceAll(prompt, '\n')
   throw (
     (result.exitCode === 255 && machine.explainSilence?.(message)) || explainSudo(machine, message, prompts)

@@ -1,4 +1,8 @@
-/** The steps of `lvs-checks setup` that enable and disable the service `lvs-checks serve`. */
+/**
+ * The steps of `lvs-checks setup` that enable and disable the service `lvs-checks serve`. Their scripts run as root on this host.
+ * Three files in `sharedRecords` are flags: `serve` names the unit if the setup has enabled it, `authority` shows that the setup
+ * has created the CA, and with `serveSettled` no later setup enables the service. The shell function `run` prints a command too.
+ */
 
 import { existsSync } from 'node:fs'
 import { defaultsOf } from '@lvs/plugin/runner'
@@ -14,8 +18,9 @@ const [authority, certificates] = [`${icingaData}/ca`, `${icingaData}/certs`]
 
 /**
  * A script that creates the CA of Icinga 2 if there is none, because Icinga only trusts what its CA has signed.
- * `icinga2 api setup` would create one too, but it also opens a port.
- * A satellite has the certificate of a CA, but not its key.
+ * `icinga2 api setup` would create one too, but it also opens a port. The undo removes both directories, so the CA only counts
+ * as ours if there was neither a key nor a certificate. A satellite has the certificate of a CA, but not its key: there, the
+ * script ends without enabling serve, unless the administrator has provided a certificate for it.
  */
 const makeAuthority: string = `if [ ! -e ${certificates}/ca.crt ]; then
   [ -e ${authority}/ca.key ] || [ -n "$(ls ${certificates} 2>/dev/null)" ] || touch ${sharedRecords.authority}
@@ -124,7 +129,10 @@ rm -f ${Object.values(sharedRecords).join(' ')}`
   ]
 }
 
-/** Returns the shell line that keeps later runs from enabling serve, if the user has decided that or it is enabled already. */
+/**
+ * Returns the shell line that keeps later runs from enabling serve, if the user has decided about it; otherwise an empty text.
+ * `isRefused` is --no-serve. If `planServe` has returned no `steps` although serve can work, it is enabled or settled already.
+ */
 export function renderServeDecision(
   isRefused: boolean,
   steps: readonly SetupStep[],

@@ -53,7 +53,7 @@ export interface SetupPlan {
 
 const fileLimit: number = 4_000_000
 const querySeconds: number = 120
-/** The start of each script that runs on this host. Those for other hosts begin with `hostScriptPrelude`. */
+/** The start of each script on this host. `run` prints a change and makes it. On a failure, the trap prints `$step` on stdout. */
 const localStart: string = `set -e; umask 022; PATH=$PATH:/usr/sbin:/sbin
 trap '[ $? = 0 ] || echo "failed step: $step"' EXIT
 run() { step=$*; printf '+ %s\\n' "$step" >&2; "$@" >&2; }
@@ -71,6 +71,7 @@ export class SetupSession implements Disposable {
   readonly warnings: (readonly [string, ...string[]])[] = []
   /** The texts of files that a later step writes. Until then, the setup reads these instead. */
   readonly plannedFiles = new Map<string, string>()
+  /** True once a command has reported a change, with a line on stderr that begins with `+ `. */
   hasChanged: boolean = false
   readonly #passwords: Passwords
 
@@ -86,7 +87,7 @@ export class SetupSession implements Disposable {
   }
 
   /**
-   * Wraps the probes so that they read a site file with sudo if access is denied.
+   * Wraps the probes so that they read `plannedFiles` first, and read a site file with sudo if access is denied.
    * The administrator may have restricted it to root and the monitoring system.
    */
   #addSudo(probes: Probes): Probes {
@@ -141,8 +142,13 @@ export class SetupSession implements Disposable {
       step === undefined
         ? `the work on ${machine.name} was interrupted`
         : `on ${machine.name}, this step has failed: ${step}`
-    const said: string = result.stderr.slice(result.stderr.lastIndexOf(`+ ${step}\n`) + 1)
-    throw new UserError(message, hint, listLastLines(said.replace(` ${step}\n`, '').replace(/^\+ .*$/gm, '')))
+    // The details are the lines of stderr after the line `+ STEP`, or all if that is missing, without any other `+` line.
+    const stepOutput: string = result.stderr.slice(result.stderr.lastIndexOf(`+ ${step}\n`) + 1)
+    throw new UserError(
+      message,
+      hint,
+      listLastLines(stepOutput.replace(` ${step}\n`, '').replace(/^\+ .*$/gm, '')),
+    )
   }
 
   /** Runs a script as root on this host, and returns its output. */
@@ -162,21 +168,22 @@ export class SetupSession implements Disposable {
   }
 
   /**
-   * Runs work that queries directors.
+   * Runs work that needs probes and a deadline, such as a query of the directors. The probes neither load nor save state.
+   * Their `runAsAdmin` replaces the agent's ssh key: it runs a command as root, with the login of the administrator.
    * The work can only reach the machines that `find` returns, whatever the directors describe.
-   * It reads `files` instead of those on the disk.
+   * It reads `files` instead of those on the disk. Commands that still run when it ends are killed.
    */
   async ask<Answer>(
     find: (address: string) => Machine | undefined,
     work: (context: Context) => Promise<Answer>,
     files: ReadonlyMap<string, string> = new Map(),
   ): Promise<Answer> {
-    const own: Probes = withoutSavedState(this.program.probes)
+    const stateless: Probes = withoutSavedState(this.program.probes)
     const probes: Probes = {
-      ...own,
+      ...stateless,
       readFile: async (path, ...limits) => {
         const text: string | undefined = files.get(path)
-        return text === undefined ? own.readFile(path, ...limits) : success(Buffer.from(text))
+        return text === undefined ? stateless.readFile(path, ...limits) : success(Buffer.from(text))
       },
       runAsAdmin: async (address, line) => {
         const machine: Machine | undefined = find(address)

@@ -39,7 +39,7 @@ export async function findSiteFile(
   probes: Probes,
 ): Promise<SiteFile> {
   const name: string = cluster ?? emptySite.cluster
-  const usual: string = join(siteDirectory, `${name}.yaml`)
+  const usualPath: string = join(siteDirectory, `${name}.yaml`)
   const found: SiteFile[] = []
   const names = await probes.listDirectory(siteDirectory, maxFiles)
   if (!names.ok && names.kind !== 'missing')
@@ -49,8 +49,8 @@ export async function findSiteFile(
   for (const each of (names.ok ? names.value : []).filter(file => siteEnding.test(file))) {
     const path: string = join(siteDirectory, each)
     const site: Site | undefined = await readSiteFile(path, probes).catch(error => {
-      // A broken file may be that of this cluster.
-      if (cluster === undefined || path === usual) throw error
+      // An invalid file is only skipped if --cluster is given and the file has another name. Otherwise it may be of this cluster.
+      if (cluster === undefined || path === usualPath) throw error
       return undefined
     })
     const hasDirector: boolean = site?.directors?.some(director => findInSite(director, directors)) ?? false
@@ -63,16 +63,18 @@ export async function findSiteFile(
       fix(cluster === undefined ? 'Use --cluster NAME' : 'Give each cluster a name of its own'),
     ])
   if (first !== undefined) return first
-  if (existsSync(usual))
-    throw new UserError(`${usual} is the file of another cluster`, [fix('Use --cluster NAME')])
-  return { path: usual, cluster: name, site: undefined }
+  if (existsSync(usualPath))
+    throw new UserError(`${usualPath} is the file of another cluster`, [fix('Use --cluster NAME')])
+  return { path: usualPath, cluster: name, site: undefined }
 }
 
 function findInSite(given: SiteDirector, directors: readonly NamedDirector[]): NamedDirector | undefined {
   return findDirector(directors, given.name, given.address)
 }
 
-/** Maps the address of each director in the site file to the same director on the command line. */
+/**
+ * Maps the address of each director in the site file to the same director on the command line, or else to undefined.
+ */
 export function matchDirectors(
   site: Site,
   directors: readonly NamedDirector[],
@@ -103,6 +105,7 @@ export function refuseUnsupportedSite(file: SiteFile): void {
   const { path, site } = file
   if (site === undefined) return
   const byHand = fix('Use the steps by hand', 'lvs-checks docs setup')
+  // These throw if the file has an invalid setting, or names an ssh key or forces a user that the setup would not manage.
   refuseOwnKey(refuseSkipped(site))
   if (site.transport !== 'ssh')
     throw new UserError(`${path} uses NRPE, but the setup uses ssh`, [
@@ -122,6 +125,7 @@ export function refuseSatellites({ path, site }: SiteFile): void {
 /** Returns the options for a snapshot of directors that no site file names yet. */
 export function makeOptionsWithoutSite(cluster: string, directors: readonly NamedDirector[]) {
   const config: string[] = directors.map(({ word }) => word)
+  // `config` has the directors, as if they were the arguments of `lvs-checks init`.
   return { ...defaultClusterOptions(), cluster, config, ssh: true }
 }
 
@@ -131,6 +135,7 @@ export async function writeNewSite(
   { path, cluster }: SiteFile,
   text: string,
 ): Promise<void> {
+  // This throws if the text is invalid. The shell function `write` saves a file; its stderr is what reports the change.
   readSite(text, path)
   await session.runHere(`mkdir -p ${siteDirectory}
 write ${locateRecords(cluster).site} ${quoteWord(text.trimEnd())} 2>/dev/null
@@ -164,17 +169,17 @@ printf %s ${quoteWord(text)} >"$file.new"; mv "$file.new" "$file"`)
 }
 
 /**
- * Plans the removal of the site file. A file that the user has changed is only renamed.
- * One that the setup has not written stays.
+ * Plans the removal of the site file. A file that the user has changed is only renamed. One that the setup has not written stays.
+ * The comparison ignores the "no agent yet" lines, which the setup itself removes later.
  */
 export async function planSiteUndo(
   session: SetupSession,
   { path, cluster }: SiteFile,
 ): Promise<{ title: string; script: string } | undefined> {
-  const written: string = readText(locateRecords(cluster).site)
-  if (written === '' || !existsSync(path)) return undefined
+  const savedCopy: string = readText(locateRecords(cluster).site)
+  if (savedCopy === '' || !existsSync(path)) return undefined
   const file: string = quoteWord(path)
-  if (removeAgentMarks(written) === removeAgentMarks(await session.readText(path)))
+  if (removeAgentMarks(savedCopy) === removeAgentMarks(await session.readText(path)))
     return { title: `Remove ${path}.`, script: `run rm ${file}; rmdir ${siteDirectory} 2>/dev/null || true` }
   return {
     title: `Rename ${path} to ${path}.undone, because you have changed it.`,

@@ -40,24 +40,26 @@ export async function planSetupUndo(
   directors: readonly NamedDirector[],
 ): Promise<SetupPlan> {
   const { cluster } = file
-  const start: SetupRecord | undefined = readSetupRecord(cluster)
-  if (start === undefined)
+  const record: SetupRecord | undefined = readSetupRecord(cluster)
+  if (record === undefined)
     throw new UserError(`this host has no record of a setup for the cluster ${cluster}`, [
       fix('Check --cluster. For a setup by hand, see', 'lvs-checks docs setup'),
     ])
   // `hadAgents` and `hadObjects`: they were made by hand before the first setup, so they stay. Such objects need their agents.
-  const keepsAgents: boolean = start.hadAgents || start.hadObjects
-  const monitoring = await findMonitoring(start.format, start.folder).catch(() => undefined)
+  const keepsAgents: boolean = record.hadAgents || record.hadObjects
+  const monitoring = await findMonitoring(record.format, record.folder).catch(() => undefined)
   const kept: string[] = [
-    ...(start.hadObjects ? ['the objects'] : []),
+    ...(record.hadObjects ? ['the objects'] : []),
     ...(keepsAgents ? ['the agents'] : []),
   ]
   const advice = `The undo has kept ${joinWords(kept)}, because of a setup by hand. To remove them, see: lvs-checks docs setup`
   const classic = new AgentRecord(session, cluster)
+  // `classicAgents` are the hosts with the six checks by NRPE. A host list shows that such a cluster also has agents by ssh.
   const usesSsh: boolean =
-    start.classicAgents === undefined || (await readHostList(file.path, session.program.probes)) !== undefined
+    record.classicAgents === undefined ||
+    (await readHostList(file.path, session.program.probes)) !== undefined
   const steps: SetupStep[] = [
-    ...(start.hadObjects ? [] : planObjectsUndo(session, start, monitoring, cluster)),
+    ...(record.hadObjects ? [] : planObjectsUndo(session, record, monitoring, cluster)),
     ...planServeUndo(session, cluster),
     ...(await planRemovals(session, classic, classic.agents, directors)),
     ...(keepsAgents || !usesSsh
@@ -66,46 +68,49 @@ export async function planSetupUndo(
   ]
   return {
     title: `undo the setup of ${cluster}`,
+    // With `needs`, the last step only runs if all others have succeeded.
     steps: [...steps, { ...(await planOwnFiles(session, file, keepsAgents)), needs: steps }],
+    // Let sudo ask for its password before the first step.
     begin: async () => void (await session.runHere('true')),
     listAdvice: () => (kept.length === 0 ? [] : [advice]),
   }
 }
 
 /**
- * Plans the steps that remove the agents and then the key.
- * Throws `UserError` if a real server has an agent and --real-servers is not given.
+ * Plans the steps that remove the agents and then the key. The hosts are the directors, and all others in the host list of this
+ * site file. Throws `UserError` if a real server has an agent, unless `includesServers` (--real-servers) allows the login.
  */
 export async function planAgentsUndo(
   session: SetupSession,
-  hasServers: boolean,
+  includesServers: boolean,
   { path, site, cluster }: SiteFile,
   directors: readonly NamedDirector[],
 ): Promise<SetupStep[]> {
   const matched = site && matchDirectors(site, directors)
-  const own: SetupServer[] = directors.map(director => ({
+  const directorHosts: SetupServer[] = directors.map(director => ({
     address: [...(matched ?? [])].find(([, each]) => each === director)?.[0] ?? director.login.host,
     title: director.machine.name,
     login: director.login,
     machine: director.machine,
   }))
-  const listed: string[] = (await readHostList(path, session.program.probes)) ?? []
+  const hostList: string[] = (await readHostList(path, session.program.probes)) ?? []
   const { undone } = locateRecords(cluster)
   const finished: string[] = readText(undone).split('\n')
   // An earlier undo lists the hosts that it has finished. One with saved host keys counts anyway: ssh-setup has set it up again.
   const needsUndo = (address: string): boolean =>
     !finished.includes(address) || existsSync(locateHostKeys(address))
-  const others = await listServers(
+  const serverHosts = await listServers(
     session,
-    listed.filter(address => needsUndo(address) && !own.some(each => each.address === address)),
+    hostList.filter(address => needsUndo(address) && !directorHosts.some(each => each.address === address)),
     directors,
   )
-  const titles: string[] = others.map(({ title }) => title)
-  if (others.length > 0 && !hasServers)
+  const titles: string[] = serverHosts.map(({ title }) => title)
+  if (serverHosts.length > 0 && !includesServers)
     throw new UserError(`${withVerb(titles, 'has', 'have')} an agent too`, [
       fix('Use --real-servers, so that the undo may log in there'),
     ])
-  const all: SetupServer[] = [...own.filter(({ address }) => needsUndo(address)), ...others]
+  const all: SetupServer[] = [...directorHosts.filter(({ address }) => needsUndo(address)), ...serverHosts]
+  // Find the hosts that another cluster still needs. Only their addresses matter here, so the other inputs are empty.
   const { hosts } = await session.ask(
     address => findDirector(directors, address)?.machine,
     ({ probes, deadline }) =>
@@ -129,10 +134,11 @@ export async function planAgentsUndo(
       mayFail: true,
       left: `the agent on ${title}, which may still have the key and the privileged helper. If that host is gone for good, run: sudo sh -c ${quoteWord(forget)}`,
       async run() {
-        // If the setup has ended before this host, its key belongs to another cluster.
-        const keys: string = listed.includes(address) ? await runWithKeys('list_our_keys') : ''
+        // The setup has never reached a host that is not in the list. A key there belongs to another cluster, and stays.
+        const keys: string = hostList.includes(address) ? await runWithKeys('list_our_keys') : ''
         if (neededBy === undefined) await undoAgent(session, machine, keys)
         else await leaveAgent(session, machine, keys, path)
+        // `settle_host` removes the host from the list of those that still have an old key.
         if (neededBy?.address !== address) await runWithKeys(`${forget}; settle_host ${quoteWord(address)}`)
       },
     }
@@ -148,17 +154,18 @@ export async function planAgentsUndo(
   return [...steps, removeKey]
 }
 
+/** Plans the step that removes the site file, unless `keepsSite`, and the records. The shared ones stay for another cluster. */
 async function planOwnFiles(session: SetupSession, file: SiteFile, keepsSite: boolean): Promise<SetupStep> {
-  const site = keepsSite ? undefined : await planSiteUndo(session, file)
+  const siteUndo = keepsSite ? undefined : await planSiteUndo(session, file)
   const shared: string[] = hasOtherCluster(file.cluster) ? [] : Object.values(sharedRecords)
-  const script = `${site?.script ?? ''}
+  const script = `${siteUndo?.script ?? ''}
 step=${quoteWord(`remove the records in ${recordDirectory}`)}; echo "+ $step" >&2
 rm -f ${[...shared, ...Object.values(locateRecords(file.cluster))].join(' ')}
 rmdir ${recordDirectory} 2>/dev/null || true`
   return {
     title: 'Remove the records of the setup',
     details: [
-      ...(site === undefined ? [] : [site.title]),
+      ...(siteUndo === undefined ? [] : [siteUndo.title]),
       'What the checks have saved in /var/cache/lvs-checks or /var/tmp/lvs-checks-UID stays.',
     ],
     left: `${file.path} and the records in ${recordDirectory}, which the next run needs`,

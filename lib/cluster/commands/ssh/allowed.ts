@@ -40,8 +40,10 @@ export async function authorizeCall(
 }
 
 /**
- * Parses a call of the agent and lists its risky options. Throws RangeError if no `--allow` could admit this call.
- * --call and --with contain further command lines, which it parses with `isNested`. Only those may be a test request.
+ * Parses a call of the agent and lists its risky options. Throws RangeError if no `--allow` could admit this call: a check that
+ * is not for agents, a mode other than the default one, or check_lvs_cluster without --agent or --version.
+ * --call and --with contain further command lines, which it parses with `isNested`. Those must not be check_lvs_cluster again.
+ * Only they may be check_vip_service, a test request, which counts as one risky option with all its arguments.
  */
 export async function readAgentCall(
   [name = '', ...words]: readonly string[],

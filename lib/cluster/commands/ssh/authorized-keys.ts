@@ -1,7 +1,9 @@
 /**
- * Shell code that manages authorized_keys on a director or a real server.
+ * Shell code that manages authorized_keys on a director or a real server. It runs as root, for the account in `user`.
  * The monitoring host sets two variables, each with one public key per line:
  * `offered` has those that it can use, the best first. `ours` has all that it has ever had.
+ * `hostScriptPrelude` sets `record`, the directory for the undo, and prints `step` if the script fails. It also defines
+ * `list_keys`, `find_keys KEYS`, which prints the lines with these keys, and `edit_keys KEYS [LINES]`, which replaces them.
  */
 
 import { hostScriptPrelude } from './host-start.ts'
@@ -83,6 +85,10 @@ const obstacleFunctions: string = String.raw`  # is_listed DIRECTIVE NAMES: whet
     accepts_type "$1" || override $directive 'accepts no type of key that the monitoring host has' "$1"
   }`
 
+/**
+ * Shell functions that choose the key and report the result. The monitoring host parses the lines of `report_keys`:
+ * `our key: KEY`, `old key` if another key of ours is still there, `obstacle: TEXT` and `host key: KEY`.
+ */
 export const keyFunctions: string = String.raw`${sshdFunctions}
 
 ${obstacleFunctions}
@@ -114,8 +120,9 @@ ${obstacleFunctions}
   }`
 
 /**
- * Shell functions that write the restricted line of authorized_keys, with the options of all clusters of this host.
- * They also need the variables `cluster` and `shared` of `renderClusterIds`. The record has the options of each cluster, one per line.
+ * Shell functions that write the restricted line of authorized_keys, with the --allow options of all clusters of this host.
+ * `cluster` is the id of this cluster. Each line of `shared` has the id of another one and a host key, which shows if it uses
+ * this host. `$record/allow-ID` has the options of a cluster, one per line. If one lacks that file, the line keeps its options.
  */
 export const entryFunctions: string = String.raw`  list_other_clusters() {
     printf '%s\n' "$shared" | while read -r id code; do

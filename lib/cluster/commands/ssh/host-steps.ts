@@ -1,4 +1,7 @@
-/** The shell script that sets up the agent on a director or a real server. */
+/**
+ * The shell script that sets up the agent on a director or a real server. From `hostScriptPrelude` come `run`, which prints and
+ * runs a command, and `note`, which records a change in `$record` for the undo. If the script fails, it prints `step`.
+ */
 
 import { listSystems, missingProgramsFile } from '@lvs/host/system'
 import { uniq } from 'es-toolkit/array'
@@ -8,6 +11,7 @@ import { hostScriptPrelude } from './host-start.ts'
 
 const installers: readonly string[] = listSystems().map(({ installer }) => installer)
 
+/** The only packages that the script may install, in the spelling of each distribution. */
 export const packages: string[] = uniq(
   listSystems().flatMap(system => neededPrograms.map(program => system.packages[program])),
 ).toSorted()
@@ -65,9 +69,10 @@ export const grantFunctions: string = String.raw`  list_packages() {
   }`
 
 /**
- * The script that sets up the agent.
- * It runs as root on a director or a real server, after `user`, `door`, `allow` and the variables for the keys are set.
- * Its arguments are the checks.
+ * The script that sets up the agent, as root. It creates the user, writes the key, and then applies what `lvs-checks permissions`
+ * prints; that command exits with 1 if something is missing. In the last round, only packages may still be missing.
+ * It needs `user`, the variables for the keys, `door` (`yes` enables the privileged helper), and `allow` (the --allow options of
+ * the key). Its arguments are the command lines of the checks.
  */
 export const setupSteps: string = String.raw`{
 ${hostScriptPrelude}

@@ -1,4 +1,9 @@
-/** Shell functions that manage the ssh keys on the monitoring host. `setup` and `ssh-setup` both run them. */
+/**
+ * Shell functions that manage the ssh keys on the monitoring host. `setup` and `ssh-setup` both run them, as root.
+ * There are two keys: `setupKey` (Ed25519), and `secondKey` (ECDSA) for hosts that refuse the first.
+ * Each host with a complete setup has a file ADDRESS+USER with its host keys, and `secondKeyMark` if it uses the second key.
+ * Each site file has a list of its hosts, `hosts-of-…`. The caller defines `write FILE TEXT`, and prints `step` on a failure.
+ */
 
 import { narrowToHost, type Site, setupDirectory, setupKey, setupUser } from '@lvs/objects/site'
 import { quoteWord, quoteWords } from '@lvs/plugin/text'
@@ -31,7 +36,11 @@ end_replacement() {
   fi
 }`
 
-/** Shell functions that create keys and test a login. They need `ownKeyFunctions` and the variable `owner`. */
+/**
+ * Shell functions that create keys and test a login. They need `ownKeyFunctions` and the variable `owner`.
+ * A replacement begins with a hard link KEY.old, so `-ef` means that the new key is still to be made. A new key lists all hosts
+ * as pending; a new second key only does if some host uses it. `try_login` reads what the host has printed from `output`.
+ */
 export const newKeyFunctions: string = String.raw`# make_key FILE TYPE: keeps a key that is whole, unless its replacement has begun.
 make_key() {
   step="write the key $1"
@@ -117,7 +126,10 @@ if [ -z "$left" ]; then rm -rf ${setupDirectory}; else
 fi`
 }
 
-/** Returns a site file for the test login of `try_login`. It has the ssh settings for this host, but only one key. */
+/**
+ * Returns a site file for the test login of `try_login`, which replaces @KEY@ and @HOSTS@ with paths.
+ * It has the ssh settings for this host, but only one key.
+ */
 export function writeTrialSite(name: string, site: Site): string {
   const { port, options, 'known-hosts': knownHosts } = narrowToHost(name, { ...site, transport: 'ssh' }).ssh
   const verification: string[] = [

@@ -37,8 +37,9 @@ export function locateHostList(site: string): string {
 }
 
 /**
- * Returns the hosts that have the key for this site file, each with another cluster that still needs it.
- * `folders` are the directories outside /etc above files that the checks read. `ask` queries the hosts of another site file.
+ * Returns the hosts to undo: the `targets` of today, and former ones from the host list whose host keys are still saved.
+ * Each has in `neededBy` another cluster that still needs it. `folders` are the directories outside /etc above files that the
+ * checks read. The result is only incomplete if there is no host list either. `ask` queries the hosts of another site file.
  */
 export async function planUndo(
   site: string,
@@ -50,19 +51,24 @@ export async function planUndo(
   const current: string[] = addressesOf(targets)
   const others: string[] = await listOtherSites(site, probes)
   const needs: HostUsage[] = (await Promise.all(others.map(other => listNeeds(other, ask, probes)))).flat()
-  const keys = new Map<string, string | undefined>()
+  const hostKeys = new Map<string, string | undefined>()
   for (const address of [...current, ...(listed ?? []), ...addressesOf(needs)])
-    keys.set(address, await readText(locateHostKeys(address), probes))
-  const former: string[] = (listed ?? []).filter(address => keys.get(address) !== undefined)
+    hostKeys.set(address, await readText(locateHostKeys(address), probes))
+  const former: string[] = (listed ?? []).filter(address => hostKeys.get(address) !== undefined)
   const hosts = uniq([...current, ...former]).map(address => {
     // Compare the host keys, because two clusters may know one host by different addresses.
-    const same = needs.filter(each => keys.get(address) && keys.get(each.address) === keys.get(address))
-    return { address, neededBy: same.find(each => each.address === address) ?? same[0] }
+    const onSameHost = needs.filter(
+      each => hostKeys.get(address) && hostKeys.get(each.address) === hostKeys.get(address),
+    )
+    return { address, neededBy: onSameHost.find(each => each.address === address) ?? onSameHost[0] }
   })
-  const named = targets.flatMap(({ allowed }) => allowed.flatMap(each => /[=@](\/.*)/.exec(each)?.[1] ?? []))
+  // These are the paths in the allowed options, such as `log=/var/log/vrrp.log`.
+  const allowedPaths = targets.flatMap(({ allowed }) =>
+    allowed.flatMap(each => /[=@](\/.*)/.exec(each)?.[1] ?? []),
+  )
   return {
     hosts,
-    folders: uniq([...files, ...named].flatMap(path => listParents(path))).filter(
+    folders: uniq([...files, ...allowedPaths].flatMap(path => listParents(path))).filter(
       each => !/^\/etc(?:\/|$)/.test(each),
     ),
     isIncomplete: isIncomplete && listed === undefined,
@@ -88,6 +94,7 @@ export async function listOtherSites(site: string, probes: Probes): Promise<stri
   )
 }
 
+/** Lists the hosts that another cluster needs. One whose site file is gone needs none. */
 async function listNeeds(site: string, ask: ClusterHostsQuery, probes: Probes): Promise<HostUsage[]> {
   if (!(await probes.describeFile(site)).ok) return []
   const addresses = (await readHostList(site, probes)) ?? (await queryUnlistedHosts(site, ask, probes))
@@ -103,13 +110,15 @@ async function queryUnlistedHosts(
   ask: ClusterHostsQuery,
   probes: Probes,
 ): Promise<readonly string[]> {
-  const read = await readSiteFile(site, probes).catch(error => {
+  const parsed = await readSiteFile(site, probes).catch(error => {
     if (!(error instanceof UserError)) throw error
   })
-  if (read?.transport !== 'ssh' || !acceptsSetup(read)) return []
+  // This cluster cannot use the key if its file is invalid, uses NRPE, or names its own key or user.
+  if (parsed?.transport !== 'ssh' || !acceptsSetup(parsed)) return []
   const { targets, isIncomplete } = await ask(site)
   const addresses: string[] = addressesOf(targets)
   const files = await Promise.all(addresses.map(address => probes.describeFile(locateHostKeys(address))))
+  // Without saved host keys, no setup has given it the key.
   if (!files.some(({ ok }) => ok)) return []
   if (!isIncomplete) return addresses
   throw new UserError(`${site} may need the same hosts, but none of its directors answers`, [
@@ -117,6 +126,7 @@ async function queryUnlistedHosts(
   ])
 }
 
+/** Returns the addresses that the setup has recorded for a site file; undefined if there is no list. */
 export async function readHostList(site: string, probes: Probes): Promise<string[] | undefined> {
   return (await readText(locateHostList(site), probes))?.split('\n').filter(line => line !== '')
 }

@@ -1,4 +1,9 @@
-/** Renders the shell scripts of `lvs-checks ssh-setup` for the monitoring host: the setup, the key replacement and the undo. */
+/**
+ * Renders the shell scripts of `lvs-checks ssh-setup` for the monitoring host: the setup, the key replacement and the undo.
+ * Each contains the scripts for the other hosts (`…Steps`), and pipes them into ssh with `run_steps`. If a host fails, `fail`
+ * notes that, and the script continues. The variable `step` names the current work, for the message if the script itself fails.
+ * `list_our_keys`, `print_keys`, `try_login`, `settle_host` (this host has no old key) and `…_replacement` are from own-keys.ts.
+ */
 
 import { addressesOf } from '@lvs/host/addresses'
 import { locateHostKeys, type Site, setupDirectory, setupUser } from '@lvs/objects/site'
@@ -33,13 +38,14 @@ interface Script {
   readonly isIncomplete: boolean
   /** The file that lists the hosts that were set up for this site file. */
   readonly hostList: string
-  /** The result of `renderClusterIds`. */
+  /** The shell line from `renderClusterIds`, which identifies this cluster and the others of this monitoring host. */
   readonly clusterIds: string
 }
 
 export interface SetupScriptInput extends Script {
   /** The user of the monitoring system. */
   readonly owner: string
+  /** True to enable the privileged helper on each host too. */
   readonly opensHelper: boolean
 }
 
@@ -167,7 +173,10 @@ function renderComment(lines: readonly string[]): string {
   return lines.map(line => `# ${line}`).join('\n')
 }
 
-/** Renders the shell functions that give a host the key, test it, and remove the old one. */
+/**
+ * Renders the shell functions that give a host the key, test it, and remove the old one.
+ * The steps there print `old key` if the host still has one. `try_login` sets `key` and `host_keys`.
+ */
 function renderKeyGiving(owner: string): string {
   return `owner=${quoteWord(owner)}
 ${newKeyFunctions}
@@ -266,6 +275,7 @@ ${ownKeyFunctions}
 `
 }
 
+/** Renders the end of a script, which prints `result` and exits with 1 if a host has failed. `isIncomplete` is a failure too. */
 function renderEnd(result: string, isIncomplete: boolean): string {
   const unknown = `fail "No director has reported its configuration, so the real servers are unknown. Run this command again."\n`
   return `${isIncomplete ? unknown : ''}step=
@@ -276,6 +286,7 @@ function renderUndone({ address, neededBy }: UndoneHost): string {
   const hostKeys: string = quoteWord(locateHostKeys(address))
   if (neededBy === undefined) return `undo ${quoteWord(address)} ${hostKeys}`
   const remark = `echo ${quoteWord(`${address} keeps its agent, because ${neededBy.site} needs it.`)}`
+  // The file with the host keys is named after the address, so it stays if the other cluster uses the same one.
   const forget: string = neededBy.address === address ? 'true' : `rm -f ${hostKeys}`
   return `${remark}; if leave ${quoteWord(address)}; then ${forget}; fi`
 }

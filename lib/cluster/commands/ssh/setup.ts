@@ -85,6 +85,7 @@ function runScript(script: string, work: string): Result {
   return makeResult('OK', `The ${work} has ended without an error.\n`)
 }
 
+/** Returns the script for --replace-key, for --undo, or else for the setup. */
 async function writeScript(
   given: OptionValues<typeof sshSetupOptions>,
   program: SetupDependencies,
@@ -98,12 +99,14 @@ async function writeScript(
     return renderReplacement(
       await planReplacement(given.site, probes),
       await chooseOwner(
+        // By default, the new key gets the owner of the old one.
         given.owner ?? (await askProgram('stat', ['-c', '%U', setupKey], probes, deadline)),
         probes,
         deadline,
       ),
       keyHolder => listLoginWords(keyHolder.site, given.login),
     )
+  // The undo needs no owner, so `owner` also chooses the script below.
   const owner = given.undo ? undefined : await chooseOwner(given.owner, probes, deadline)
   const ask = (path: string) => queryClusterHosts(path, given.login, { ...program, probes }, deadline)
   const cluster: ClusterHosts<SshSetupTarget> = await ask(given.site)
@@ -143,7 +146,10 @@ export function refuseOwnKey(site: Site): void {
   )
 }
 
-/** Queries the directors of a site file for all hosts that need the agent. */
+/**
+ * Queries the directors of a site file for all hosts that need the agent. `login` is the user of --login.
+ * The result `isIncomplete` if no director has sent its `description`, and none has a local `copy` of its keepalived.conf.
+ */
 export async function queryClusterHosts(
   path: string,
   login: string | undefined,
@@ -182,6 +188,7 @@ function withoutRestrictedKey(probes: Probes): Probes {
   }
 }
 
+/** Returns the options of ssh for the login of the administrator. ssh uses the first value of a setting. */
 function listLoginWords(site: Site, given: string | undefined): string[] {
   const login = given ?? findSshUser(site)
   const settings: string[] = [
@@ -194,6 +201,9 @@ function listLoginWords(site: Site, given: string | undefined): string[] {
   return ['-T', ...settings.flatMap(setting => ['-o', setting])]
 }
 
+/**
+ * Returns the user that gets the private key: the given one, or the first usual one that exists. Throws `UserError` without one.
+ */
 async function chooseOwner(given: string | undefined, probes: Probes, deadline: Deadline): Promise<string> {
   const names: readonly string[] = given === undefined ? usualOwners : [given]
   for (const name of names)
@@ -213,8 +223,10 @@ export function listTargets(
   validateCalls(plan, checks)
   const servicesOf = Map.groupBy(plan.services, ({ host }) => host)
   return plan.hosts.flatMap(({ name, kind, address, local }) => {
+    // A service with a `command` runs in the agent. Any other one runs on the monitoring host.
     const calls = (servicesOf.get(name) ?? []).flatMap(({ call, command }) => (call && command ? call : []))
     if (calls.length === 0) return []
+    // A director may send test requests to its own services. The key must allow each of them with all its arguments.
     const requests = (local?.requests ?? []).flatMap(({ agentCall: call }) =>
       call ? nameRequest(wordsOf(call, checkOf(call, checks))) : [],
     )

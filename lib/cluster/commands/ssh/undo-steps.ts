@@ -15,7 +15,7 @@ import { unitFile } from '../door/unit.ts'
 import { classicRecord, hostScriptPrelude } from './host-start.ts'
 
 /** Shell functions that take the access to files away from the user: its ACLs, and its group. */
-const files: string = String.raw`  has_acl() { ls -ldL "$1" | grep -q '^.\{10\}+'; }
+const fileFunctions: string = String.raw`  has_acl() { ls -ldL "$1" | grep -q '^.\{10\}+'; }
   has_our_group() { [ -e "$1" ] && has_user && [ "$(stat -Lc %g "$1")" = "$(id -g "$user")" ]; }
   remove_acl() {
     has_acl "$1" && has_user || return 0
@@ -63,7 +63,7 @@ export const removalFunctions: string = String.raw`  is_sudo_used() {
   }`
 
 /** Shell functions that remove the privileged helper, and what a deleted user has left behind. */
-const leftovers: string = `  close_door() {
+const leftoverFunctions: string = `  close_door() {
     if command -v lvs-checks >/dev/null && run lvs-checks door --close --user "$user"; then return; fi
     # The package is gone, or it has version 0.12.0 and the user is gone.
     [ ! -e ${unitFile} ] || run systemctl disable --now "lvs-checks-door@$user.service"
@@ -92,17 +92,20 @@ const leftovers: string = `  close_door() {
   }`
 
 /**
- * The script that undoes the setup. It runs as root on a director or a real server, after `user` and `ours` are set.
- * Its arguments are the directories that the checks read.
+ * The script that undoes the setup. It runs as root on a director or a real server, after `user` and `ours` (the public keys of
+ * the monitoring host) are set. Its arguments are the directories that the checks read.
+ * It removes our keys, and stops there if another key needs the user. Otherwise it closes the privileged helper ("door"),
+ * reverts the record from its end, removes the user unless it is foreign, and then the packages unless the six checks need them.
+ * Each successful end prints `undone`, which the monitoring host waits for.
  */
 export const undoSteps: string = String.raw`{
 ${hostScriptPrelude}
 
-${files}
+${fileFunctions}
 
 ${removalFunctions}
 
-${leftovers}
+${leftoverFunctions}
 
   is_procview_used() { grep -qx procview $record/changes && getent group procview | grep -qv ':$'; }
   # Undoes one line of the record. Only versions before 0.12.0 have changed files, groups and capabilities.

@@ -23,6 +23,7 @@ export interface NrpeHost {
   readonly hasProgram: boolean
   readonly user: string
   readonly port: number
+  /** The lines of nrpe.cfg and its includes, in the order in which NRPE reads them. */
   readonly lines: readonly NrpeLine[]
   /** The files that NRPE reads, and those in its usual directory, by path. */
   readonly files: ReadonlyMap<string, string>
@@ -34,12 +35,16 @@ export const usualPort: number = 5666
 export const recordFile: string = `${classicRecord}/changes`
 export const restartMarker: string = `${classicRecord}/restart`
 
-/** Shell functions: `keep` appends a line to the record, and `list_ports` prints the listening TCP ports in hexadecimal. */
+/**
+ * Shell functions: `keep` appends a line to the record, `change` prints a title and runs a command, and `list_ports` prints the
+ * listening TCP ports in hexadecimal.
+ */
 const hostFunctions: string = String.raw`  keep() { printf '%s\n' "$*" >>${recordFile}; }
   # change TITLE COMMAND...: like run, for a command that is hard to read.
   change() { step=$1; shift; printf '+ %s\n' "$step" >&2; "$@" >&2; }
   list_ports() { cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | sed -n 's/^ *[0-9]*: [0-9A-F]*:\(....\) [0:]* 0A .*/\1/p'; }`
 
+/** Prints the facts of a host as lines `fact NAME VALUE`. The package manager decides the name of the unit of NRPE. */
 const factsScript: string = `${listSystems()
   .map(({ installer, nrpe }) => `! command -v ${installer} >/dev/null || unit=\${unit:-${nrpe.unit}}`)
   .join('\n')}
@@ -65,6 +70,7 @@ export function runOnHost(
   return session.runScript(machine, whole, hint)
 }
 
+/** Reads the facts of a host, and the configuration of NRPE with its includes. Throws `UserError` on failure. */
 export async function readNrpeHost(session: SetupSession, machine: Machine): Promise<NrpeHost> {
   const { stdout } = await runOnHost(session, machine, factsScript)
   const read = (name: string): string[] => stdout.match(new RegExp(`(?<=^fact ${name} ).*`, 'gm')) ?? []
@@ -81,6 +87,7 @@ export async function readNrpeHost(session: SetupSession, machine: Machine): Pro
     },
   })
   const { folder, user } = systems[family].nrpe
+  // Fetch the usual directory even if NRPE does not include it: it may have a file of ours.
   if (!lines.some(({ content }) => content.startsWith(`include_dir=${folder}`))) await list(folder)
   const ports: string[] = lines.flatMap(({ content }) => /^\s*server_port=\s*(\d+)/.exec(content)?.[1] ?? [])
   const port: number = Number(ports.at(-1) ?? usualPort)

@@ -2,6 +2,8 @@
  * Plans and renders the changes of the classic setup to NRPE: its package, our file, allowed_hosts and its unit.
  * The scripts run as root on a director or real server. There, `keep` appends a line to the record for the undo, and
  * `run` and `change` print a step and run it. "The site" is the administrator's own configuration.
+ * `host.lines` are the lines that NRPE reads; those of a generated file have a `cluster`. `host.files` also has unread files.
+ * `isPortTaken` means that another program, such as xinetd, has the port of NRPE. The unit is then neither enabled nor restarted.
  */
 
 import { createHash } from 'node:crypto'
@@ -32,11 +34,14 @@ export interface NrpePlace {
  * @param others the generated paths of other hosts, whose files may be on the same machine
  */
 export function listOurFiles({ files }: NrpeHost, cluster: string, others: readonly string[]): string[] {
-  return [...files]
-    .filter(([, text]) => findCluster(text) === cluster)
-    .filter(([, text]) => !others.includes(/^# sha256 \w+ (.*)/m.exec(text)?.[1] ?? ''))
-    .map(([path]) => path)
-    .reverse()
+  return (
+    [...files]
+      .filter(([, text]) => findCluster(text) === cluster)
+      // The header of a generated file has its checksum and its generated path, such as `nrpe/web1.cfg`.
+      .filter(([, text]) => !others.includes(/^# sha256 \w+ (.*)/m.exec(text)?.[1] ?? ''))
+      .map(([path]) => path)
+      .reverse()
+  )
 }
 
 /** Chooses the path of our file: the installed one if NRPE reads it, otherwise a free name in a directory that NRPE includes. */
@@ -46,6 +51,7 @@ export function findPlace(host: NrpeHost, cluster: string, others: readonly stri
   const current: string | undefined = old.find(isRead)
   if (current !== undefined) return { old: uniq([current, ...old]), path: current, needsInclude: false }
   const { folder } = systems[host.family].nrpe
+  // Without NRPE, assume that its package will include the usual directory. join() removes a trailing slash.
   const included: string[] = host.hasNrpe
     ? parseNrpeLines(host.lines).folders.map(each => join(each, '.'))
     : [folder]
@@ -67,17 +73,20 @@ step='install ${nrpe.unit}'
 note_packages ${installer} ${file.install} ${options} ${nrpe.unit} || { cat $record/log >&2; exit 1; }`
 }
 
-/** Returns the configuration as it is with this text in our file. Throws `UserError` if another file defines one of its commands. */
+/**
+ * Returns the configuration as it is with this text in our file. `name` is that of the host.
+ * Throws `UserError` if another file defines one of our commands with another command line.
+ */
 export function replaceFile(
   name: string,
   host: NrpeHost,
   { old, path }: NrpePlace,
   text: string,
 ): NrpeLine[] {
-  const own: NrpeLine[] = splitNrpeFile(path, text)
-  const { commands } = parseNrpeLines(own)
-  const rest: NrpeLine[] = host.lines.filter(line => !old.includes(line.path))
-  for (const line of rest) {
+  const ourLines: NrpeLine[] = splitNrpeFile(path, text)
+  const { commands } = parseNrpeLines(ourLines)
+  const otherLines: NrpeLine[] = host.lines.filter(line => !old.includes(line.path))
+  for (const line of otherLines) {
     const [[command, call] = ['']] = Object.entries(parseNrpeLines([line]).commands)
     // Each of our files for a real server also has short names, which no generated service uses.
     const isAlias: boolean = line.cluster !== undefined && command.startsWith('check_lvs_realserver')
@@ -86,11 +95,13 @@ export function replaceFile(
       fix('Remove or rename it, and run the setup again. Options for ours belong in the site file'),
     ])
   }
-  return [...rest, ...own]
+  return [...otherLines, ...ourLines]
 }
 
 /**
- * Renders the script that installs our file, and restarts NRPE if anything has changed.
+ * Renders the script that installs our file. The first run records what the undo must restore: whether to stop and disable NRPE,
+ * and a checksum of the site's commands. The script then enables the unit, copies the files that it will touch, edits them,
+ * and restarts NRPE. `restartMarker` exists from the first edit until that restart, so that a later run makes up for it.
  * @param lines the configuration afterwards
  * @throws UserError if allowed_hosts has no room
  */
@@ -101,6 +112,7 @@ export function renderConfiguration(
   lines: readonly NrpeLine[],
   text: string,
 ): string {
+  // The `commands` move our addresses (`addition`) into the site's allowed_hosts. A problem without commands is a full line.
   const { problems, commands, addition } = planAllowedHosts(lines)
   const [problem] = problems
   if (problem !== undefined && commands.length === 0)
@@ -144,7 +156,10 @@ ${host.isPortTaken ? '' : renderRestart(host)}
 rm -rf $old ${restartMarker}`
 }
 
-/** Renders the restart of NRPE. If it fails, the files in `$@` get back their content from `$old`. */
+/**
+ * Renders the restart of NRPE, if a file has changed or it does not run. NRPE gets 15 seconds to listen on its port.
+ * If that fails, the files in `$@` get back their content from `$old`, and the script fails.
+ */
 function renderRestart({ family, port }: NrpeHost): string {
   const { unit } = systems[family].nrpe
   return `is_up() {
@@ -171,7 +186,10 @@ if [ -e ${restartMarker} ] || ! systemctl -q is-active ${unit}; then
 fi`
 }
 
-/** Returns the commands that remove each address that the setup has added to allowed_hosts, unless one of these lines needs it. */
+/**
+ * Returns the commands that remove each address that the setup has added to allowed_hosts, unless our files in `lines` name it.
+ * The record has a line `allowed ADDRESS PATH` for each. That line is removed too, even if the address is already gone.
+ */
 export function listReleases(host: NrpeHost, lines: readonly NrpeLine[]): string[] {
   const needed: string[] = listOurAddresses(lines)
   return uniq(listRecorded(host, 'allowed')).flatMap(entry => {

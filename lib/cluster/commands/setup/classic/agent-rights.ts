@@ -34,7 +34,10 @@ const aclFunctions: string = `  has_entry() { getfacl -cpn "$2" 2>/dev/null | gr
     done
   }`
 
-/** Asks a host what a user lacks. Throws `UserError` on failure. */
+/**
+ * Asks a host what a user lacks. `lvs-checks permissions` exits with 1 if something is missing. It prints problems as comments,
+ * and one command per line, except for the block that installs the rules for sudo. Throws `UserError` on failure.
+ */
 export async function readRights(
   session: SetupSession,
   machine: Machine,
@@ -45,9 +48,9 @@ export async function readRights(
 report=$(LVS_CHECKS_CACHE=/dev/null ${command}) || [ $? = 1 ] || { printf '%s\\n' "$report" >&2; exit 1; }
 printf '%s\\n' "$report"`
   const { stdout } = await runOnHost(session, machine, script)
-  const rules = new RegExp(`^install -d .*\\n.*<<'${endOfRules}'\\n[^]*?\\n${endOfRules}\\n.*`, 'm')
-  const lines: string[] = stdout.replace(rules, '').split('\n')
-  const [sudo] = rules.exec(stdout) ?? []
+  const sudoBlock = new RegExp(`^install -d .*\\n.*<<'${endOfRules}'\\n[^]*?\\n${endOfRules}\\n.*`, 'm')
+  const lines: string[] = stdout.replace(sudoBlock, '').split('\n')
+  const [sudo] = sudoBlock.exec(stdout) ?? []
   return {
     grants: [...lines.flatMap(line => parseGrant(line, user)), ...(sudo ? [grantSudo(sudo, user)] : [])],
     remarks: lines.flatMap(line => /^# (?!LVS PERMISSIONS|Run these)(.*)/.exec(line)?.[1] ?? []),
@@ -70,6 +73,7 @@ function parseGrant(line: string, user: string): Grant[] {
   if (program === 'setcap')
     return [{ title: `Give ${path} the capability cap_net_raw`, script: `keep capability ${file}; ${run}` }]
   const system = listSystems().find(({ installer }) => installer === program)
+  // The line is `INSTALLER install -y NAME… </dev/null`. `note_packages` runs an installer, and records the new packages.
   return (system === undefined ? [] : words.slice(3, -1)).map(name => ({
     title: `Install ${name}`,
     // One package that fails must not cost the others.
@@ -89,6 +93,7 @@ function grantSudo(commands: string, user: string): Grant {
 /** Grants the user of NRPE what it lacks, and reports what no command can grant. Throws `UserError` on failure. */
 export async function grantRights(session: SetupSession, machine: Machine, host: NrpeHost): Promise<void> {
   const { user } = host
+  // Before the first grant, record the ACLs that this user has already.
   if (!listRecorded(host, 'user').includes(user))
     await runOnHost(
       session,
@@ -115,7 +120,11 @@ export async function listClosed(session: SetupSession, machine: Machine): Promi
   return report?.grants.flatMap(({ path }) => path ?? []) ?? []
 }
 
-/** Renders the script that removes the rights. An ACL that the user had before the setup stays. */
+/**
+ * Renders the script that removes the rules for sudo, the ACLs and the capabilities. An ACL that the user had before the setup
+ * stays. A file without other ACL entries loses its whole ACL; any other one gets back its recorded mask.
+ * @param closed the result of `listClosed`
+ */
 export function renderRevocation(host: NrpeHost, closed: readonly string[]): string {
   const paths: string[] = [...closed, ...listRecorded(host, 'acl').map(entry => entry.slice('rwx '.length))]
   const revoke = (user: string): string => `nrpe_user=${quoteWord(user)}

@@ -1,4 +1,8 @@
-/** Surveys, sets up and removes NRPE and the permissions of the six checks on a director or real server. */
+/**
+ * Surveys, sets up and removes NRPE and the permissions of the six checks on a director or real server.
+ * Each cluster has one generated file there. Its `NrpePlace` has the `path` for it, and in `old` the installed ones, the current
+ * one first. `host.record` lists the changes of earlier runs. "The site" is the administrator's own configuration.
+ */
 
 import { fix, inspect } from '@lvs/host/findings'
 import { type DistributionFamily, systems } from '@lvs/host/system'
@@ -60,10 +64,11 @@ export async function surveyAgent(
   const host: NrpeHost = await readNrpeHost(session, machine)
   const place: NrpePlace = findPlace(host, cluster, others)
   const installed: string | undefined = host.files.get(place.old[0] ?? '')
+  // `hasProgram`: the host has a version of lvs-checks that can report the rights. Without a report, the plan has a general line.
   const rights =
     host.hasNrpe && host.hasProgram
       ? await readRights(session, machine, host.user).catch(error => {
-          // Without our file, the command must guess the calls. It refuses that for two keepaliveds.
+          // Ignore a failure before our file exists: the command must then guess the calls, and refuses that for two keepaliveds.
           if (installed !== undefined || !(error instanceof UserError)) throw error
         })
       : undefined
@@ -83,8 +88,11 @@ export async function surveyAgent(
 function listNrpeChanges(host: NrpeHost, { old, path, needsInclude }: NrpePlace): string[] {
   const { unit } = systems[host.family].nrpe
   if (!host.hasNrpe) return [`Install ${unit}, and let it answer the monitoring host`]
+  // `addition` has the addresses of our installed file that the site's allowed_hosts lacks. Without a file, they are unknown.
+  // `problems` without an addition are about an active allowed_hosts of ours, or about a line of the site without room.
   const { addition, problems } = planAllowedHosts(host.lines)
   return [
+    // If another program has the port, such as xinetd, the unit stays as it is.
     !host.isPortTaken && !(host.isEnabled && host.isActive) && `Enable and start ${unit}`,
     needsInclude && `Include ${path} in ${nrpeMainFile}`,
     ...old.map(each => each !== path && `Remove ${each}`),
@@ -97,7 +105,8 @@ function listNrpeChanges(host: NrpeHost, { old, path, needsInclude }: NrpePlace)
 }
 
 /**
- * Sets up NRPE on a host that has our package. Throws `UserError` on failure.
+ * Sets up NRPE on a host that has our package: installs it, removes the addresses that an earlier run has added to allowed_hosts
+ * and our files do not name any more, writes our file, and grants the rights. Throws `UserError` on failure.
  * @param text the generated NRPE file; undefined keeps the installed one
  * @param others as for `surveyAgent`
  */
@@ -111,11 +120,11 @@ export async function setUpClassicAgent(
   let host: NrpeHost = await installNrpe(session, machine)
   const place: NrpePlace = findPlace(host, cluster, others)
   const installed: string = host.files.get(place.old[0] ?? '') ?? ''
-  const limits: NrpeLine[] = host.lines.filter(({ content }) => isAllowedHosts(content))
-  const isOnlyLimit: boolean = limits.length > 0 && limits.every(({ isOurs }) => isOurs)
+  const allowedHostsLines: NrpeLine[] = host.lines.filter(({ content }) => isAllowedHosts(content))
+  const areAllOurs: boolean = allowedHostsLines.length > 0 && allowedHostsLines.every(({ isOurs }) => isOurs)
   // Our allowed_hosts is only active if the installed ones are all ours. Beside a line of the administrator, it could lock out
   // other monitoring hosts if NRPE restarts, so it is written as a comment.
-  const content: string = (isOnlyLimit ? text : text?.replace(/^allowed_hosts=/gm, '#$&')) ?? installed
+  const content: string = (areAllOurs ? text : text?.replace(/^allowed_hosts=/gm, '#$&')) ?? installed
   const addressRemovals: string[] = listReleases(host, replaceFile(machine.name, host, place, content))
   if (addressRemovals.length > 0) {
     await runOnHost(session, machine, addressRemovals.join('\n'))
@@ -153,6 +162,7 @@ export async function undoClassicAgent(
   others: readonly string[] = [],
 ): Promise<void> {
   const host: NrpeHost = await readNrpeHost(session, machine)
+  // These paths may have an ACL of the setup. Without a record, it has granted none.
   const closed: string[] = host.record.length === 0 ? [] : await listClosed(session, machine)
   const { stderr } = await runOnHost(
     session,

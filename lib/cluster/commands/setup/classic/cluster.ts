@@ -1,4 +1,8 @@
-/** What one run of `setup --classic` knows about its hosts, and the files that follow from that. */
+/**
+ * What one run of `setup --classic` knows about its hosts, and the files that follow from that.
+ * `discovery` has the site file and the configuration of each director (`sources`). `defined` has the objects that the
+ * monitoring system has today, where `isOurs` marks the generated ones of this cluster.
+ */
 
 import { basename } from 'node:path'
 import { namesOf } from '@lvs/host/data'
@@ -56,29 +60,40 @@ export class ClassicCluster {
     this.#command = command
   }
 
-  /** Generates all files from what is known now. Throws `UserError` if the site file does not fit the cluster. */
+  /**
+   * Generates all files from the known facts, without writing them. It plans the services of the hosts with an agent, leaves out
+   * those that the user has defined, moves secrets to a file of their own, and separates the files for NRPE from the objects.
+   * Throws `UserError` if the site file does not fit the cluster.
+   */
   async generate(): Promise<Generated> {
     const { format, folder, main } = this.monitoring
     const names: string[] = namesOf(nameDirectors(this.discovery.sources))
     const active = this.discovery.sources.filter((_, at) => !this.withoutAgent.has(names[at] ?? ''))
-    const { site: own, sources } = toClassicCluster(
+    // The setup has no --host options. Debian is the default for a host whose system is unknown.
+    const { site: classicSite, sources } = toClassicCluster(
       { site: this.#completeSite(), sources: active },
       [],
       'debian',
     )
-    const earlier = new Set(namesOf(this.defined.hosts.filter(({ isOurs }) => isOurs)))
+    const earlierHosts = new Set(namesOf(this.defined.hosts.filter(({ isOurs }) => isOurs)))
     const regeneration = { format, writeCommand: () => this.#command }
-    const whole: SixChecksPlan = planClassic({ site: own, sources }, regeneration, this.checks, earlier)
-    const planned = new Set(whole.services.map(({ host, name }) => `${host};${name}`))
+    const planWithSecrets: SixChecksPlan = planClassic(
+      { site: classicSite, sources },
+      regeneration,
+      this.checks,
+      earlierHosts,
+    )
+    const planned = new Set(planWithSecrets.services.map(({ host, name }) => `${host};${name}`))
     const existing = this.defined.services.filter(
       each => !each.isOurs && planned.has(`${each.host};${each.name}`),
     )
-    const byHost = { ...own['existing-services'] }
+    const byHost = { ...classicSite['existing-services'] }
     for (const { host, name } of existing) byHost[host] = [...(byHost[host] ?? []), name]
-    const site: Site = { ...own, 'existing-services': byHost }
+    const site: Site = { ...classicSite, 'existing-services': byHost }
     using deadline = startDeadline(lookUpSeconds, this.#session.signal)
+    // `classic: false` puts the file with the secrets beside the objects, and gives it the group of the monitoring system.
     const place = { out: folder, classic: false, main }
-    const { plan, file: secrets } = await separateSecrets(whole, format, place, deadline)
+    const { plan, file: secrets } = await separateSecrets(planWithSecrets, format, place, deadline)
     const { nrpe = [], objects = [] } = Object.groupBy(
       renderClassicFiles(format, plan, site, this.checks),
       file => (file.format === 'nrpe' ? 'nrpe' : 'objects'),

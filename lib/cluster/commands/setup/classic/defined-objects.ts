@@ -35,13 +35,14 @@ export interface DefinedObjects {
 
 const dumpLimit: number = 500_000_000
 
-/** @throws UserError */
+/** Lists the hosts, the services and our files. Throws `UserError` if the configuration of Icinga 2 is invalid. */
 export async function readDefinedObjects(
   monitoring: MonitoringInstallation,
   cluster: string,
   deadline: Deadline,
 ): Promise<DefinedObjects> {
   const { format, folder } = monitoring
+  // Only a generated file has a header. One without a cluster is shared by all clusters.
   const isOurs = (text: string): boolean => {
     const header = readHeader(text)
     return header !== undefined && (header.cluster ?? cluster) === cluster
@@ -69,16 +70,17 @@ function readNagios(
   const { ours = [], others = [] } = Object.groupBy(files, text => (isOurs(text) ? 'ours' : 'others'))
   const listHosts = (texts: readonly string[]): DefinedHost[] =>
     listDefinitions(texts, 'host').flatMap(({ host_name: name, address, register }) =>
+      // Skip templates.
       name === undefined || register === '0'
         ? []
         : { name, addresses: [address ?? name], isOurs: texts === ours },
     )
-  const commands = new Set(listDefinitions(others, 'command').map(({ command_name }) => command_name))
+  const userCommands = new Set(listDefinitions(others, 'command').map(({ command_name }) => command_name))
   const services = listDefinitions([readText(cache, dumpLimit)], 'service').map(
     ({ host_name: host = '', service_description: name = '', check_command: command = '' }) => ({
       host,
       name,
-      isOurs: !commands.has(command.split('!', 1)[0]),
+      isOurs: !userCommands.has(command.split('!', 1)[0]),
     }),
   )
   return { hosts: [...listHosts(ours), ...listHosts(others)], services }
@@ -102,7 +104,10 @@ interface IcingaObject {
   readonly properties: Readonly<Record<'name' | 'host_name' | 'address' | 'address6', string>>
 }
 
-/** Lets Icinga 2 evaluate its configuration, because functions, apply rules and Icinga Director may define the objects. */
+/**
+ * Lets Icinga 2 evaluate its configuration, because functions, apply rules and Icinga Director may define the objects.
+ * `canUseServe` is true from version 2.14 on, which only dumps the objects with --dump-objects.
+ */
 async function readIcinga(
   { title, verify, canUseServe: isRecent }: MonitoringInstallation,
   isOurs: FileTest,

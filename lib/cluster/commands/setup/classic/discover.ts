@@ -57,27 +57,31 @@ export function findRecorded<Host extends Pick<RecordedAgent, 'addresses'>>(
 }
 
 /**
- * Asks the directors for their configuration, and completes the site with the hosts that it shows.
+ * Asks the directors for their configuration, and completes the site with the hosts that it shows. It queries the directors,
+ * names them, names the real servers and VIPs, and finally lists the hosts that the user has defined as `existing-hosts`.
  * In `defined` are the objects of the monitoring system, where `isOurs` marks the generated ones of this cluster.
  * In `recorded` are the hosts of earlier runs. Throws `UserError` if no director sends its configuration.
  */
 export function discoverCluster(session: SetupSession, input: DiscoveryInput): Promise<Discovery> {
   const { file, directors, refused, defined, recorded } = input
-  const written: Site = file.site ?? { ...emptySite, cluster: file.cluster }
-  const given: readonly SiteDirector[] =
-    written.directors ?? directors.map(({ login }) => ({ name: login.host }))
-  const logins: NamedDirector[] = given.flatMap(
+  const writtenSite: Site = file.site ?? { ...emptySite, cluster: file.cluster }
+  // `siteDirectors`, `logins` and the sources below have the same order.
+  const siteDirectors: readonly SiteDirector[] =
+    writtenSite.directors ?? directors.map(({ login }) => ({ name: login.host }))
+  const logins: NamedDirector[] = siteDirectors.flatMap(
     each => findDirector(directors, each.name, each.address) ?? [],
   )
   const findMachine = (address: string) => {
-    const director = logins[given.findIndex(each => (each.address ?? each.name) === address)]
+    const director = logins[siteDirectors.findIndex(each => (each.address ?? each.name) === address)]
     return director === undefined || refused.has(director) ? undefined : director.machine
   }
   return session.ask(findMachine, async context => {
-    const site: Site = { ...written, directors: [...given], transport: 'ssh' }
+    const site: Site = { ...writtenSite, directors: [...siteDirectors], transport: 'ssh' }
     const survey = new Survey({ ...context, site, options: defaultClusterOptions() }, 'at once')
-    await survey.start(given.map(({ config: _, ...each }) => undescribed(each)))
+    // `config` is a local copy of keepalived.conf, which must not stand in for an answer.
+    await survey.start(siteDirectors.map(({ config: _, ...each }) => undescribed(each)))
     const found = await survey.finish(maxWaitMs)
+    // A source has a `description` if its director has sent its configuration, and otherwise the reason in `silence`.
     const errors = found.sources.map(({ silence }, at) => {
       const director = logins[at] as NamedDirector
       const problem = `${director.machine.name} does not report its configuration: ${silence?.text}`
@@ -85,57 +89,72 @@ export function discoverCluster(session: SetupSession, input: DiscoveryInput): P
     })
     const answering: DirectorSource | undefined = found.sources.find(({ description }) => description)
     if (answering?.description === undefined) throw errors[0]
-    const known: DefinedHost[] = sortByUse(defined)
+    const definedHosts: DefinedHost[] = sortByUse(defined)
     const identified = await identifyDirectors(found, context)
     const sources = await Promise.all(
       found.sources.map(async (source, at): Promise<DirectorSource> => {
         const { login, aliases } = logins[at] as NamedDirector
         const { name = login.host, address = name, addresses = [] } = identified[at] ?? {}
-        const first: SiteDirector = {
-          name: findHost(known, [name, ...aliases, ...addresses])?.name ?? name,
+        // This entry counts if no site file lists the directors. `no trace`: the host has no process, unit or file of keepalived.
+        const newEntry: SiteDirector = {
+          name: findHost(definedHosts, [name, ...aliases, ...addresses])?.name ?? name,
           address: (await addTarget({ address }, login, session.readSshConfig)).address,
           ...(source.description?.withoutKeepalived === 'no trace' && { keepalived: false }),
         }
-        const own = { ...source, given: written.directors === undefined ? first : source.given }
-        if (source.description !== undefined) return own
-        return borrowModel(own, answering, findRecorded(recorded, aliases))
+        const withEntry = { ...source, given: writtenSite.directors === undefined ? newEntry : source.given }
+        if (source.description !== undefined) return withEntry
+        return borrowModel(withEntry, answering, findRecorded(recorded, aliases))
       }),
     )
-    const named = nameDirectors(sources)
-    const { servers, ...names } = await nameHosts(session, written, named, known, directors, context)
+    const namedDirectors = nameDirectors(sources)
+    const { servers, ...names } = await nameHosts(
+      session,
+      writtenSite,
+      namedDirectors,
+      definedHosts,
+      directors,
+      context,
+    )
     const hosts: ClassicHost[] = [
-      ...named.map(({ name, addresses }, at) => {
+      ...namedDirectors.map(({ name, addresses }, at) => {
         const { machine, aliases } = logins[at] as NamedDirector
         const all: string[] = uniq([...aliases, ...addresses])
         return { name, title: machine.name, machine, addresses: all, isDirector: true }
       }),
       ...servers,
     ]
-    const used = new Set([...named, ...servers, ...Object.values(names.vips)].map(({ name }) => name))
-    const existing: DefinedHost[] = known.filter(
+    const used = new Set(
+      [...namedDirectors, ...servers, ...Object.values(names.vips)].map(({ name }) => name),
+    )
+    const userHosts: DefinedHost[] = definedHosts.filter(
       ({ name, isOurs }) => !isOurs && (used.has(name) || Object.hasOwn(names['real-servers'], name)),
     )
     const targets = [
-      ...addressesOf(named),
-      ...[...servers, ...existing].flatMap(each => each.addresses[0] ?? []),
+      ...addressesOf(namedDirectors),
+      ...[...servers, ...userHosts].flatMap(each => each.addresses[0] ?? []),
     ]
     return {
       site: {
-        ...written,
+        ...writtenSite,
         ...names,
         directors: sources.map(source => source.given),
-        'existing-hosts': uniq([...written['existing-hosts'], ...existing.map(({ name }) => name)]),
-        monitoring: uniq([...written.monitoring, ...(await findOwnAddresses(targets, context.deadline))]),
+        'existing-hosts': uniq([...writtenSite['existing-hosts'], ...userHosts.map(({ name }) => name)]),
+        // These addresses go into allowed_hosts of NRPE: each one from which this host reaches a target.
+        monitoring: uniq([...writtenSite.monitoring, ...(await findOwnAddresses(targets, context.deadline))]),
       },
       sources,
       hosts,
-      failures: new Map(named.flatMap(({ name }, at) => (errors[at] ? [[name, errors[at]]] : []))),
-      notes: errors.some(Boolean) ? [] : describeOrigins(listOrigins(named)),
+      failures: new Map(namedDirectors.flatMap(({ name }, at) => (errors[at] ? [[name, errors[at]]] : []))),
+      // The notes name unknown peers, or say that only one director is known. `failures` reports a silent director.
+      notes: errors.some(Boolean) ? [] : describeOrigins(listOrigins(namedDirectors)),
     }
   })
 }
 
-/** Gives a director that does not answer the configuration of another one, so that it keeps its services. */
+/**
+ * Gives a director that does not answer the configuration (`model`) of another one, so that it keeps its services.
+ * Its own IP addresses come from the record of the earlier run.
+ */
 function borrowModel(
   { given }: DirectorSource,
   { model, description }: DirectorSource,
@@ -145,7 +164,7 @@ function borrowModel(
   return { given, model, description: description && { ...description, addresses } }
 }
 
-/** Puts the hosts first that have our services, because a host must keep its name. */
+/** Puts the hosts first that are generated or have our services, because a host must keep its name. */
 function sortByUse({ hosts, services }: DefinedObjects): DefinedHost[] {
   const used = new Set(services.flatMap(({ host, isOurs }) => (isOurs ? host : [])))
   return hosts.toSorted(orderBy(({ name, isOurs }) => !isOurs && !used.has(name)))
@@ -159,7 +178,10 @@ function findHost(known: readonly DefinedHost[], words: readonly string[]): Defi
   )
 }
 
-/** Names the real servers and VIPs that the site file does not name: as the monitoring system does, or else as DNS does. */
+/**
+ * Names the real servers and VIPs that the site file does not name: as the monitoring system does, or else a server as DNS does.
+ * Returns both sections for the site file, and the `servers` that get the checks: all that are not listed as unreachable.
+ */
 async function nameHosts(
   session: SetupSession,
   site: Site,
@@ -170,31 +192,32 @@ async function nameHosts(
 ): Promise<Pick<Site, 'real-servers' | 'vips'> & { readonly servers: ClassicHost[] }> {
   const balanced = listVirtualServices(directors)
   const earlier = new Set(known.flatMap(({ name, isOurs }) => (isOurs ? name : [])))
-  const listOthers = (of: Site) =>
+  const listWithoutDirectors = (of: Site) =>
     listRealServers(directors, balanced, of, earlier).filter(({ isDirector }) => !isDirector)
-  const all = listOthers(site)
+  const all = listWithoutDirectors(site)
   const hostNames = await findHostNames(
     all.flatMap(({ addresses }) => addresses),
     context,
   )
   const byDns = nameRealServers(all, hostNames, new Map(directors.map(each => [each.name, each.addresses])))
-  const named = new Map(Object.entries(site['real-servers']))
-  for (const { name: usual, addresses } of all.filter(({ name }) => !named.has(name))) {
-    const ofDns: string = byDns.find(({ value }) => value?.includes(addresses[0] ?? ''))?.key ?? usual
+  const addressesByName = new Map(Object.entries(site['real-servers']))
+  for (const { name: defaultName, addresses } of all.filter(({ name }) => !addressesByName.has(name))) {
+    const ofDns: string = byDns.find(({ value }) => value?.includes(addresses[0] ?? ''))?.key ?? defaultName
     const words: string[] = [ofDns, ...addresses, ...addresses.flatMap(each => hostNames.get(each) ?? [])]
     const name: string = findHost(known, words)?.name ?? ofDns
-    named.set(name, [...(named.get(name) ?? []), ...addresses])
+    addressesByName.set(name, [...(addressesByName.get(name) ?? []), ...addresses])
   }
   const vips = { ...site.vips }
   for (const address of listVips(directors, balanced, site)) {
     const key: string = Object.keys(vips).find(each => parseAddress(each)?.text === address) ?? address
     const host: DefinedHost | undefined = findHost(known, [address])
-    const isUsable = host !== undefined && host.name !== `${site.cluster}-vip-${address}`
-    if (isUsable && !Object.values(vips).some(({ name }) => name === host.name))
+    // The default name of a VIP needs no entry. No two VIPs get one name, and a name in the site file wins.
+    const hasCustomName = host !== undefined && host.name !== `${site.cluster}-vip-${address}`
+    if (hasCustomName && !Object.values(vips).some(({ name }) => name === host.name))
       vips[key] = { name: host.name, ...vips[key] }
   }
-  const names = { 'real-servers': Object.fromEntries(named), vips }
-  const reachable = listOthers({ ...site, ...names }).filter(({ isUnreachable }) => !isUnreachable)
+  const names = { 'real-servers': Object.fromEntries(addressesByName), vips }
+  const reachable = listWithoutDirectors({ ...site, ...names }).filter(({ isUnreachable }) => !isUnreachable)
   const listed: SetupServer[] = await listServers(
     session,
     reachable.flatMap(({ addresses }) => addresses[0] ?? []),

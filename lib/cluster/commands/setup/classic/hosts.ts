@@ -16,7 +16,9 @@ import { isEdited, listChangedLines, reportKept } from './file-changes.ts'
 import type { AgentRecord } from './record.ts'
 
 interface HostSettings {
+  /** The .deb and .rpm files that may be installed. */
   readonly files: readonly PackageFile[]
+  /** True to replace an NRPE file that was changed by hand. */
   readonly replace: boolean
   readonly record: AgentRecord
 }
@@ -50,12 +52,13 @@ export class HostPlanner {
   }
 
   /**
-   * Plans the step for a host, or none if it needs no change.
-   * The setup only logs in to a new real server after the administrator has seen it in the plan.
+   * Plans the step for a host, or none if it needs no change. If the host cannot be surveyed, the step only reports that failure.
+   * The setup only logs in to a new real server after the administrator has seen it in the plan, so its step surveys it.
    */
   async plan(host: ClassicHost): Promise<SetupStep[]> {
     const { name, title, addresses, isDirector } = host
     const recorded: RecordedAgent | undefined = findRecorded(this.#settings.record.agents, addresses)
+    // The objects need the port of NRPE. The recorded one stays if the survey fails.
     this.#cluster.agents.set(name, { port: recorded?.port })
     if (!isDirector && recorded === undefined) {
       const details: string[] = this.#hasExplained ? [] : ['On each new real server:', ...newHostChanges]
@@ -91,11 +94,12 @@ export class HostPlanner {
     }
   }
 
-  #makeStep(host: ClassicHost, title: string, details: readonly string[], known?: HostSurvey): SetupStep {
+  /** Builds the step that installs the package and sets up NRPE. It records the host before the first change, for the undo. */
+  #makeStep(host: ClassicHost, title: string, details: readonly string[], survey?: HostSurvey): SetupStep {
     const run = async (): Promise<void> => {
       const { name, addresses, isDirector, machine } = host
       const { record } = this.#settings
-      const { state, packageFile, text } = known ?? (await this.#survey(host))
+      const { state, packageFile, text } = survey ?? (await this.#survey(host))
       const entry = { name, addresses, isDirector, port: state.port }
       await record.save({ ...entry, isReady: findRecorded(record.agents, addresses)?.isReady ?? false })
       if (packageFile !== undefined) await installPackage(this.#session, machine, packageFile)
@@ -114,6 +118,9 @@ export class HostPlanner {
     }
   }
 
+  /**
+   * Reads the state of a host, and compares its installed NRPE file with the generated one. A file with manual edits stays.
+   */
   async #survey({ name, title, machine }: ClassicHost): Promise<HostSurvey> {
     const [session, cluster] = [this.#session, this.#cluster]
     const packageFile = choosePackage(machine.name, await readFacts(machine), this.#settings.files)
@@ -123,6 +130,7 @@ export class HostPlanner {
       this.#settings.record.cluster,
       this.#listOthers(name),
     )
+    // The generated files depend on the system and the port of this host.
     cluster.agents.set(name, state)
     const { agentFiles, publication } = await cluster.generate()
     const file = agentFiles.get(name) ?? { path: locateAgentFile(name), text: '', format: 'nrpe' }

@@ -1,4 +1,9 @@
-/** The steps of `setup --classic` on the monitoring host: check_nrpe and the objects. */
+/**
+ * The steps of `setup --classic` on the monitoring host: check_nrpe and the objects.
+ * `Generated` is the wanted state: the hosts and services in `plan`, and their files in `publication`.
+ * `cluster.defined` is the installed state: our files, and all objects of the monitoring system, where `isOurs` means generated.
+ * `cluster.withoutAgent` has the hosts that have never got the checks, and so get no services.
+ */
 
 import { existsSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
@@ -68,7 +73,10 @@ export class ObjectsPlanner {
     return this.#cluster.defined.files.find(file => file.path === path)?.text
   }
 
-  /** Lists the services that earlier runs have generated for this cluster. */
+  /**
+   * Lists the services that earlier runs have generated for this cluster. With Nagios, `isOurs` is also true for the generated
+   * services of other clusters. So the host must be in the plan, or be a word in one of our installed files.
+   */
   #listInstalledServices({ plan }: Generated): ServiceName[] {
     const { files, services } = this.#cluster.defined
     const names = new Set([
@@ -78,7 +86,10 @@ export class ObjectsPlanner {
     return files.length === 0 ? [] : services.filter(({ isOurs, host }) => isOurs && names.has(host))
   }
 
-  /** Throws if services would go while a director is silent: it may have virtual servers that the others lack. */
+  /**
+   * Throws if services would be removed while a director is silent: it may have virtual servers that the others lack.
+   * A director that has never got the checks does not count.
+   */
   #refuseUnprovenRemovals(generated: Generated): void {
     const { discovery, withoutAgent } = this.#cluster
     const [name, failure] = [...discovery.failures].find(([name]) => !withoutAgent.has(name)) ?? []
@@ -94,17 +105,25 @@ export class ObjectsPlanner {
     )
   }
 
+  /** Returns the lines of the plan: the changed files, the removed files, and the added and removed services. */
   #describeChanges(generated: Generated): string[] {
     const { plan, publication } = generated
     const { files, hosts, services } = this.#cluster.defined
-    const planned = new Set(publication.files.map(({ path }) => path))
-    const obsolete = files.filter(({ path, text }) => !planned.has(path) && readHeader(text)?.cluster)
-    const before: ServiceName[] = this.#listInstalledServices(generated)
-    const defined = new Set([plan.clusterHost, ...namesOf(plan.hosts.filter(({ exists }) => !exists))])
-    const gone: string[] = hosts.flatMap(({ name, isOurs }) => (isOurs && !defined.has(name) ? name : []))
+    const plannedPaths = new Set(publication.files.map(({ path }) => path))
+    // A file whose header names no cluster is shared by all clusters, and stays.
+    const obsolete = files.filter(({ path, text }) => !plannedPaths.has(path) && readHeader(text)?.cluster)
+    const installedServices: ServiceName[] = this.#listInstalledServices(generated)
+    // A host that `exists` is defined by the user. `clusterHost` carries the services that belong to no real host.
+    const generatedHosts = new Set([plan.clusterHost, ...namesOf(plan.hosts.filter(({ exists }) => !exists))])
+    const gone: string[] = hosts.flatMap(({ name, isOurs }) =>
+      isOurs && !generatedHosts.has(name) ? name : [],
+    )
     const serviceLines: string[] = [
-      ...describeServices('Add to', plan.services, [...before, ...services.filter(each => !each.isOurs)]),
-      ...describeServices('Remove from', before, plan.services),
+      ...describeServices('Add to', plan.services, [
+        ...installedServices,
+        ...services.filter(each => !each.isOurs),
+      ]),
+      ...describeServices('Remove from', installedServices, plan.services),
       ...(gone.length === 0 ? [] : [`Remove these hosts: ${joinWords(gone, 20)}.`]),
     ]
     const fileLines: string[] = publication.files.flatMap(file => {
@@ -112,16 +131,19 @@ export class ObjectsPlanner {
       if (installed === withHeader(file, publication)) return []
       if (installed === undefined) return `Add the file ${file.path}.`
       if (isEdited(installed) && !this.#replace) return `Keep ${file.path}, because it was changed by hand.`
+      // Show the changed lines only if no line about services explains them, and never for a shared file or for secrets.
       if (serviceLines.length > 0 || file.isShared || file.path.endsWith(secretsExtension))
         return `Change ${file.path}.`
       return [`Change ${file.path}:`, ...listChangedLines(installed, file.text).map(line => `  ${line}`)]
     })
-    const isKept: boolean =
-      !this.#replace && files.some(({ path, text }) => planned.has(path) && isEdited(text))
-    if (fileLines.length === 0 || isKept) return fileLines
+    const keepsEditedFile: boolean =
+      !this.#replace && files.some(({ path, text }) => plannedPaths.has(path) && isEdited(text))
+    // If an edited file stays, the services may not change as planned. The plan then lists neither them nor the removed files.
+    if (fileLines.length === 0 || keepsEditedFile) return fileLines
     return [...fileLines, ...obsolete.map(({ path }) => `Remove the file ${path}.`), ...serviceLines]
   }
 
+  /** Generates the files again, because the steps before may have surveyed or given up hosts. Then it writes and reloads them. */
   async #write(): Promise<void> {
     const [session, cluster] = [this.#session, this.#cluster]
     const { monitoring, discovery, withoutAgent, checks } = cluster
@@ -143,6 +165,7 @@ export class ObjectsPlanner {
     )
     for (const file of publication.files.filter(({ path }) => kept.includes(path)))
       reportKept(session, locate(file.path), this.#findInstalled(file) ?? '', file, monitoring.format, checks)
+    // `existing` are the user's services with the name of one of ours. The service that only tests NRPE gets no note.
     for (const { host, name } of existing.filter(({ name }) => name !== agentServices.nrpe))
       session.notes.push(
         `${host} has a service ${name} already, so it gets none of that name from the setup.`,

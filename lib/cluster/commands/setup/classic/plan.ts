@@ -1,4 +1,7 @@
-/** Builds the steps of `lvs-checks setup --classic`. The first run and each later one are the same. */
+/**
+ * Builds the steps of `lvs-checks setup --classic`, which sets up the six checks with NRPE. The first run and each later one are
+ * the same. In a `SiteFile`, `site` is the parsed content, and is undefined until the file exists.
+ */
 
 import { namesOf } from '@lvs/host/data'
 import { nameDirectors } from '@lvs/objects/plan'
@@ -52,6 +55,7 @@ interface ClassicRun {
   readonly file: SiteFile
   readonly directors: readonly NamedDirector[]
   readonly monitoring: MonitoringInstallation
+  /** The .deb and .rpm files of --package, or else those of the earlier run. */
   readonly files: readonly PackageFile[]
   readonly record: AgentRecord
   /** The directors that cannot be asked, with the reasons. */
@@ -78,9 +82,11 @@ export async function planClassicSetup(
   // The result is not needed: the call throws if the directory of the objects is missing.
   await hasObjects(session, monitoring, given.cluster)
   const record = new AgentRecord(session, given.cluster)
+  // Only a setup of the cluster tool, with agents by ssh, writes a host list.
   const hasSshAgents: boolean = (await readHostList(given.path, session.program.probes)) !== undefined
   const begin = async (): Promise<void> => {
-    const start: SetupRecord = {
+    const saved: SetupRecord = {
+      // These are the defaults of a first run. `opensDoor` lets a later change to the cluster tool enable the privileged helper.
       ...{ opensDoor: true, hadAgents: hasSshAgents, ...earlier },
       format: monitoring.format,
       folder: monitoring.folder,
@@ -90,7 +96,7 @@ export async function planClassicSetup(
       packages: files.map(toRecordedPackage),
     }
     await session.runHere(
-      `${renderRecordSaving(given.cluster, start)}\nrm -f ${locateRecords(given.cluster).undone}`,
+      `${renderRecordSaving(given.cluster, saved)}\nrm -f ${locateRecords(given.cluster).undone}`,
     )
   }
   const run: ClassicRun = {
@@ -98,14 +104,15 @@ export async function planClassicSetup(
     refused: new Map(),
   }
   // The ssh agents of the cluster tool are removed, unless they were made by hand before the first setup (`hadAgents`).
-  const leavesSsh: boolean = hasSshAgents && earlier?.hadAgents === false
-  const planRest = (): Promise<SetupPlan> => planChecks(run, leavesSsh)
+  const removesSshAgents: boolean = hasSshAgents && earlier?.hadAgents === false
+  const planRest = (): Promise<SetupPlan> => planChecks(run, removesSshAgents)
   return (await planPackages(run, planRest)) ?? planRest()
 }
 
 /**
  * Plans the installation of the package on the directors, without which they cannot report their configuration.
- * Returns undefined if no director needs it.
+ * Returns undefined if no director needs it. A director whose login or installation fails goes into `refused`, and the setup
+ * continues without it. Throws if the preparation fails on all directors.
  */
 async function planPackages(
   run: ClassicRun,
@@ -119,11 +126,12 @@ async function planPackages(
     const { machine, aliases } = director
     const refuse = (error: unknown): void => void refused.set(director, toUserError(error))
     const prepare = async (): Promise<void> => {
-      const own: InstallationFacts = await readFacts(machine)
-      const [install] = planInstall(session, machine, choosePackage(machine.name, own, files))
+      const hostFacts: InstallationFacts = await readFacts(machine)
+      const [install] = planInstall(session, machine, choosePackage(machine.name, hostFacts, files))
       await session.becomeRoot([machine])
-      facts.push(own)
+      facts.push(hostFacts)
       if (install === undefined) return
+      // The step records the director before it installs the package, so that the undo finds it.
       const entry = { name: machine.name, addresses: [...aliases], isDirector: true, isReady: false }
       steps.push({
         ...install,
@@ -138,6 +146,7 @@ async function planPackages(
   }
   if (refused.size === directors.length) throw refused.values().next().value
   if (steps.length === 0) return undefined
+  // The IPVS tables show the likely real servers. They are `subjects` of this plan, so the rest needs no second confirmation.
   const servers = await listServers(session, readAddresses(facts, directors), directors)
   const titles: string[] = [
     ...directors.map(({ machine }) => machine.name),
@@ -165,11 +174,12 @@ function describeGoal({ file, monitoring }: ClassicRun): string {
 
 /**
  * Plans the rest: the site file, NRPE on each host, the objects, serve, the removal from former hosts, and a final test.
- * @param leavesSsh true if an earlier setup has installed the agents of the cluster tool, which this one removes
+ * @param removesSshAgents true if an earlier setup has installed the agents of the cluster tool, which this one removes
  */
-async function planChecks(run: ClassicRun, leavesSsh: boolean): Promise<SetupPlan> {
+async function planChecks(run: ClassicRun, removesSshAgents: boolean): Promise<SetupPlan> {
   const { session, options, directors, monitoring, files, record, refused } = run
   const { file, steps: modeChange } = await planModeChange(session, run.file, 'classic')
+  // `defined` has the objects that the monitoring system has today, and the files that an earlier run has generated.
   const defined = await callAsRoot(session, 'list', { monitoring, cluster: file.cluster })
   const found = await discoverCluster(session, { file, directors, refused, defined, recorded: record.agents })
   const contacts = { users: [], groups: [], mail: [...options.mail] }
@@ -177,22 +187,23 @@ async function planChecks(run: ClassicRun, leavesSsh: boolean): Promise<SetupPla
   const discovery = isNewMail ? { ...found, site: { ...found.site, contacts } } : found
   const cluster = new ClassicCluster(session, { discovery, defined, monitoring }, writeCommand(run))
   // A mistake in the site file must end the run here, and not count as a failure of each host.
-  const whole: Generated = await cluster.generate()
-  const hosts = discovery.hosts.filter(({ name }) => whole.agentFiles.has(name))
+  const forAllHosts: Generated = await cluster.generate()
+  const hosts = discovery.hosts.filter(({ name }) => forAllHosts.agentFiles.has(name))
   const planner = new HostPlanner(session, cluster, { files, replace: options.replace, record })
   const hostSteps: SetupStep[] = []
   for (const host of hosts) hostSteps.push(...(await planner.plan(host)))
   const objects = new ObjectsPlanner(session, cluster, options.replace)
-  const isUsable: boolean = hosts.some(each => each.isDirector && !cluster.withoutAgent.has(each.name))
-  const writing: SetupStep = objects.plan(isUsable ? await cluster.generate() : whole)
-  const gone = record.agents.filter(({ addresses }) => findRecorded(hosts, addresses) === undefined)
-  const removals: SetupStep[] = await planRemovals(session, record, gone, directors, namesOf(hosts))
+  // The planner has put failed hosts into `withoutAgent`. If that leaves no director, the plan shows the objects for all hosts.
+  const hasDirectorLeft: boolean = hosts.some(each => each.isDirector && !cluster.withoutAgent.has(each.name))
+  const writing: SetupStep = objects.plan(hasDirectorLeft ? await cluster.generate() : forAllHosts)
+  const formerHosts = record.agents.filter(({ addresses }) => findRecorded(hosts, addresses) === undefined)
+  const removals: SetupStep[] = await planRemovals(session, record, formerHosts, directors, namesOf(hosts))
   const serve: SetupStep[] = options['no-serve'] ? [] : await planServe(session, monitoring)
-  const advice: string[] = await adviseSite(session, file, cluster, whole)
+  const advice: string[] = await adviseSite(session, file, cluster, forAllHosts)
   return {
     title: describeGoal(run),
     steps: [
-      ...(file.site === undefined ? [planSite(session, file, cluster, whole)] : []),
+      ...(file.site === undefined ? [planSite(session, file, cluster, forAllHosts)] : []),
       ...planNrpePlugin(session),
       ...hostSteps,
       writing,
@@ -200,7 +211,8 @@ async function planChecks(run: ClassicRun, leavesSsh: boolean): Promise<SetupPla
       ...modeChange,
       ...serve,
       ...removals.map(step => makeOptional(session, step, () => objects.keepsEdits)),
-      ...(leavesSsh ? await planAgentsUndo(session, true, file, directors) : []),
+      // With `true`, the undo may log in to the real servers too.
+      ...(removesSshAgents ? await planAgentsUndo(session, true, file, directors) : []),
       planVerification(session, monitoring, file, 'service', () => objects.services),
     ],
     outlook: session.warnings.map(([sentence]) => `Warning: ${sentence}`),
@@ -213,7 +225,10 @@ async function planChecks(run: ClassicRun, leavesSsh: boolean): Promise<SetupPla
   }
 }
 
-/** Lets the removal from a former host fail with a note, because that host may be switched off. */
+/**
+ * Lets the removal from a former host fail with a note, because that host may be switched off.
+ * The removal is skipped if `isUsed`: an object file that was changed by hand has stayed, and may still check that host.
+ */
 function makeOptional(
   session: SetupSession,
   { title, left, run }: SetupStep,
@@ -234,14 +249,15 @@ function writeCommand({ options, file: { cluster } }: ClassicRun): string {
   return quoteWords(['lvs-checks', 'setup', ...options.director, '--classic', ...named])
 }
 
+/** Plans the step that writes a new site file. Its details name the hosts and services that the user has defined already. */
 function planSite(
   session: SetupSession,
   file: SiteFile,
   { discovery, defined }: ClassicCluster,
   { plan, existing: services }: Generated,
 ): SetupStep {
-  const existing: string[] = namesOf(plan.hosts.filter(({ exists }) => exists))
-  const own: string[] = services.map(({ host, name }) => `${name} on ${host}`)
+  const userHosts: string[] = namesOf(plan.hosts.filter(({ exists }) => exists))
+  const userServices: string[] = services.map(({ host, name }) => `${name} on ${host}`)
   return {
     title: `Write ${file.path}, for your settings`,
     details: [
@@ -250,8 +266,10 @@ function planSite(
         : [
             'If you have generated the installed objects with a site file, stop here, and copy it to this path.',
           ]),
-      ...(existing.length === 0 ? [] : [`Your own hosts only get services: ${joinWords(existing, 20)}.`]),
-      ...(own.length === 0 ? [] : [`Your own services replace ours: ${joinWords(own, 20)}.`]),
+      ...(userHosts.length === 0 ? [] : [`Your own hosts only get services: ${joinWords(userHosts, 20)}.`]),
+      ...(userServices.length === 0
+        ? []
+        : [`Your own services replace ours: ${joinWords(userServices, 20)}.`]),
       `The setup keeps a record for the undo in ${recordDirectory}.`,
     ],
     run: () => writeNewSite(session, file, renderClassicSite(discovery.site, plan)),
@@ -268,6 +286,7 @@ async function adviseSite(
   using deadline = startDeadline(60, session.signal)
   const planned = { format, plan, site, siteFile: path, sources, copies: [], isClassic: true }
   const questions: string = (await renderAdvice(planned, session.program.probes, deadline)).trim()
+  // Only compare the directors that have sent their own configuration (`isCurrent`).
   for (const { text } of listDifferences(nameDirectors(sources.filter(({ isCurrent }) => isCurrent)), site))
     session.warnings.push([`${text}`])
   return [...notes, ...plan.notes, ...(questions === '' ? [] : [questions])]

@@ -40,6 +40,7 @@ export function openNagios(main: string): MonitoringClient {
       return blocks.filter(block => block.includes('\tcheck_command=lvs-')).map(parseBlock)
     },
     async send(command) {
+      // The command file is a named pipe. Without O_NONBLOCK, the call would hang while Nagios does not read it.
       const pipe: number = openSync(locate('command_file'), constants.O_WRONLY | constants.O_NONBLOCK)
       try {
         writeSync(pipe, `${command}\n`)

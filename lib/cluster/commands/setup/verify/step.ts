@@ -20,6 +20,7 @@ const maxListed: number = 20
  * Plans the step that forces a check of each service, and fails without a result.
  * If Icinga 2 cannot reach `lvs-checks serve` (`unserved`), the step gives up serve, and tries again.
  * @param subject what the title calls each of these services. With `service`, each result that is not OK becomes a warning
+ * @param listServices is called when the step runs, because the steps before it decide the services
  */
 export function planVerification(
   session: SetupSession,
@@ -82,8 +83,8 @@ printf %s ${quoteWord(JSON.stringify({ name: 'prove', request }))} | ${renderCal
 }
 
 /**
- * Returns shell lines that enable Livestatus until the script ends.
- * Without such a feature, Icinga 2 accepts no command and shows no result. A killed run may have left the file.
+ * Returns shell lines that enable Livestatus until the script ends: without it, Icinga 2 accepts no command and shows no result.
+ * They do so if nothing listens on the socket, or if a killed run has left our configuration file, which they then remove too.
  */
 function renderListener(monitoring: MonitoringInstallation): string {
   const reload = `systemctl reload ${monitoring.unit}`

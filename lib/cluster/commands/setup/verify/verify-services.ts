@@ -68,9 +68,10 @@ export async function verifyServices(
 }
 
 /**
- * Forces one check of each service, and waits for the results.
+ * Forces one check of each service, and polls twice a second until each has a result from after the start, or the signal aborts.
  * If the monitoring system accepts no commands, its next regular check counts.
- * @param settling the seconds for which a problem may still come from an answer that is older than the change
+ * A missing or old result is a failure, and so is an agent that is not OK. The state of any other service is not.
+ * @param settling the seconds to wait for a problem to end, because it may come from an answer that is older than the change
  */
 export async function awaitResults(
   client: MonitoringClient,
@@ -78,7 +79,7 @@ export async function awaitResults(
   signal: AbortSignal,
   settling: number = 0,
 ): Promise<VerificationResult> {
-  // The time of a result has whole seconds.
+  // The time of a result has whole seconds. So wait for the next full second, from which on each result is new.
   const since: number = Math.ceil(Date.now() / 1000)
   await sleep(since * 1000 - Date.now() + 10)
   const forced = new Map<string, number>()
@@ -93,29 +94,33 @@ export async function awaitResults(
     const expected = services
       .map(each => ({ ...each, result: byName.get(`${each.host};${each.service}`) }))
       .filter(({ result, mayBeMissing }) => result !== undefined || !mayBeMissing)
-    const found: LastResult[] = expected.flatMap(({ result }) => result ?? [])
-    const results: LastResult[] = found.filter(({ time }) => time >= since)
+    const lastResults: LastResult[] = expected.flatMap(({ result }) => result ?? [])
+    const newResults: LastResult[] = lastResults.filter(({ time }) => time >= since)
+    // These are the checks that Icinga 2 could not send to `lvs-checks serve`. They are forced too, even if they are not listed.
     const unserved: LastResult[] = all.filter(({ output }) => unreachableOutput.test(output))
     firstUnserved ??= unserved[0]?.output
-    const outdated: LastResult[] = [...found, ...unserved].filter(({ time }) => time < since)
+    const outdated: LastResult[] = [...lastResults, ...unserved].filter(({ time }) => time < since)
+    // Do not wait for a problem to end if serve is unreachable, because the caller then disables it and starts again.
     const maySettle: boolean =
       firstUnserved === undefined &&
       Date.now() / 1000 < since + settling &&
-      results.some(result => result.state !== 0 && !isOfAgent(result))
-    if (signal.aborted || (outdated.length === 0 && found.length === expected.length && !maySettle)) {
+      newResults.some(result => result.state !== 0 && !isOfAgent(result))
+    if (signal.aborted || (outdated.length === 0 && lastResults.length === expected.length && !maySettle)) {
       const failures: string[] = expected.flatMap(({ host, service, result }) => {
         if (result === undefined) return `${host}: ${error ?? `its service ${service} is missing`}`
         if (result.time < since) return `${host}: its service ${service} was not checked in time`
         return result.state !== 0 && isOfAgent(result) ? `${host}: ${result.output}` : []
       })
-      return { results, failures, unserved: firstUnserved }
+      return { results: newResults, failures, unserved: firstUnserved }
     }
+    // The delays wrap around, so that no check of a host with many services is planned later than `repeatSeconds`.
     for (const ofHost of Map.groupBy(outdated, ({ host }) => host).values())
       for (const [index, result] of ofHost.entries())
         await forceCheck(client, result, (index * gapSeconds) % repeatSeconds, forced)
   }
 }
 
+/** True for the service that only tests whether the agent of a host answers. */
 function isOfAgent({ service }: LastResult): boolean {
   return Object.values<string>(agentServices).includes(service)
 }
