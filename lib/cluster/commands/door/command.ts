@@ -73,7 +73,10 @@ class Changes {
   }
 }
 
-/** Enables (--open) or disables (--close) the privileged helper for one user. A second run changes nothing. */
+/**
+ * Enables (--open) or disables (--close) the privileged helper for one user. A second run changes nothing.
+ * --prune, alone or with --open, removes the allowed options that nothing needs. --close also works for a deleted user.
+ */
 export async function runDoor(
   words: readonly string[],
   signal: Signal,
@@ -114,6 +117,9 @@ export async function runDoor(
   }
 }
 
+/**
+ * Creates the user and the state directory of the workers, saves the allowed options, starts the helper, and waits for an answer.
+ */
 async function openHelper(
   account: AgentAccount,
   given: OptionValues<typeof doorOptions>,
@@ -121,10 +127,12 @@ async function openHelper(
   changes: Changes,
 ): Promise<void> {
   const program: string = process.execPath
+  // Root must only start the built binary, at a path that no other user can change.
   const refusal: string | undefined = findRefusal(program)
   if (refusal !== undefined) throw new RangeError(refusal)
   if (account.uid === 0 || account.name === helperWorkerUser)
     throw new RangeError(`${account.name} needs no privileged helper`)
+  // The file of the allowed options has one on each line, and # begins a comment.
   if (given.allow.some(each => /^#|[\0-\x1f]/.test(each)))
     throw new RangeError('--allow: a value contains a control character, or begins with #')
   if (!(await changes.succeeds('id', helperWorkerUser)))
@@ -157,8 +165,9 @@ async function saveRights(
   checks: AllowedChecks,
   changes: Changes,
 ): Promise<void> {
-  const known: Rights = readRights(nameHelper(account))
-  const prunable: string[] = known.automatic.filter(each => !allow.includes(each))
+  const saved: Rights = readRights(nameHelper(account))
+  const prunable: string[] = saved.automatic.filter(each => !allow.includes(each))
+  // Without --prune, all options count as needed.
   const needed: readonly string[] | undefined =
     prune && prunable.length > 0
       ? (await findNeeds(account.name, checks, changes.probes, changes.deadline))?.options
@@ -166,21 +175,25 @@ async function saveRights(
   if (needed === undefined)
     throw new RangeError(`cannot read ~${account.name}/.ssh/authorized_keys, so no option is removed`)
   const pruned: string[] = prunable.filter(each => !needed.includes(each))
-  const manual: string[] = uniq([...known.manual, ...(prune ? [] : allow)]).filter(
+  const manual: string[] = uniq([...saved.manual, ...(prune ? [] : allow)]).filter(
     each => !revoke.includes(each),
   )
-  const automatic: string[] = uniq([...known.automatic, ...allow]).filter(
+  const automatic: string[] = uniq([...saved.automatic, ...allow]).filter(
     each => ![...manual, ...revoke, ...pruned].includes(each),
   )
   const settings: string = `${helperSettings}/${nameHelper(account)}`
   const text: string = renderRights({ automatic, manual })
-  if (text !== renderRights(known) || (open && !existsSync(settings))) changes.write(settings, text)
+  if (text !== renderRights(saved) || (open && !existsSync(settings))) changes.write(settings, text)
   changes.lines.push(...pruned.map(each => `no longer allowed: ${each}`))
   // A mistyped value must not look like a removed one.
   if (revoke.length > 0)
     changes.lines.push(...[...automatic, ...manual].map(each => `still allowed: ${each}`))
 }
 
+/**
+ * Starts the helper with systemd. If the unit file is outdated, it rewrites that and restarts the helpers of all users.
+ * A helper that was running with the current unit is only restarted if it does not work.
+ */
 async function startUnit(program: string, account: AgentAccount, changes: Changes): Promise<void> {
   const unit: string = `lvs-checks-door@${nameHelper(account)}.service`
   const isCurrent: boolean = isUnitCurrent(program)

@@ -25,7 +25,11 @@ const upgradeMs: number = 10_000
 /** The interval of the watchdog messages. systemd restarts a supervisor that has sent none for twice as long. */
 const watchdogMs: number = 30_000
 
-/** Runs the supervisor: `lvs-checks door --keep USER`. It exits with 3 if no restart would help. */
+/**
+ * Runs the supervisor: `lvs-checks door --keep USER`. It exits with 3 if no restart would help.
+ * Callers beyond `maxWorkerProcesses` wait in a queue. While no worker runs, it exits if its socket was removed, and restarts
+ * itself if its binary was replaced.
+ */
 export function runSupervisor(user: string): void {
   const program: string = process.execPath
   const inode: number | undefined = inspectProgram(program)
@@ -52,8 +56,10 @@ export function runSupervisor(user: string): void {
     if (waiting.length >= maxWaiting)
       return refuse(caller, `${maxWaiting} calls are waiting already`, 'Run fewer checks at the same time')
     waiting.push(caller)
+    // This byte shows the caller that the helper is busy, and not frozen.
     caller.write(progress.queued)
   })
+  // Leave room beyond the queue for the running calls, and for those that get a refusal.
   server.maxConnections = 2 * maxWaiting
   if (process.env.NOTIFY_SOCKET !== undefined) feedWatchdog()
   process.umask(0o022)
@@ -123,7 +129,10 @@ function refuse(caller: Socket, ...lines: readonly string[]): void {
   setTimeout(() => caller.destroy(), 1_000)
 }
 
-/** Starts a worker for one connection. The worker prints its result to the caller. Its exit code follows, after a zero byte. */
+/**
+ * Starts a worker for one connection. It runs as an unprivileged user that may read all files (CAP_DAC_READ_SEARCH), and asks
+ * for anything else on file descriptor 3. The worker prints its result to the caller. Its exit code follows, after a zero byte.
+ */
 async function startWorker(program: string, user: string, caller: Socket): Promise<void> {
   const rights: string[] = listSetprivArguments('dac_read_search', findProcessGroup())
   const worker = spawn('setpriv', [...rights, program, 'door', '--read', user], {

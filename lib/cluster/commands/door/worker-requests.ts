@@ -77,15 +77,17 @@ export function listSetprivArguments(capability: 'dac_read_search' | 'net_raw', 
  */
 export function serveWorkerRequests(channel: Socket, kill?: () => void): void {
   const running = new Map<string, AbortController>()
-  const start: NodeJS.Timeout = setTimeout(() => kill?.(), startMs)
-  let limit: NodeJS.Timeout | undefined
+  const startTimer: NodeJS.Timeout = setTimeout(() => kill?.(), startMs)
+  let limitTimer: NodeJS.Timeout | undefined
   const obey = async (line: string): Promise<void> => {
     const [, id = '', verb = '', subject = ''] = /^(\d{1,9}) (\w+) ?(.*)$/.exec(line) ?? []
     if (verb === 'limit') {
-      clearTimeout(start)
-      limit ??= setTimeout(() => kill?.(), Number(subject) * 1000)
+      clearTimeout(startTimer)
+      // Only the first limit counts, so a worker cannot extend its life.
+      limitTimer ??= setTimeout(() => kill?.(), Number(subject) * 1000)
       return
     }
+    // A repeated id aborts the running order too.
     if (verb === 'end' || running.has(id)) return running.get(id)?.abort()
     const controller = new AbortController()
     running.set(id, controller)
@@ -102,8 +104,8 @@ export function serveWorkerRequests(channel: Socket, kill?: () => void): void {
   })
   channel.on('error', () => undefined)
   channel.once('close', () => {
-    clearTimeout(start)
-    clearTimeout(limit)
+    clearTimeout(startTimer)
+    clearTimeout(limitTimer)
     for (const controller of running.values()) controller.abort()
   })
 }
@@ -118,7 +120,8 @@ async function carryOut(verb: string, subject: string, signal: AbortSignal): Pro
 }
 
 /**
- * Runs a command if it is in the allowlist, and only root can change its program. `starter` wraps a raw-socket command.
+ * Runs a command if it is in the allowlist, and only root can change its program. `findRights` says whether it runs as root, or
+ * as the user of the workers with a raw socket. `starter` wraps a command of the second kind.
  */
 async function runFixed(command: string, signal: AbortSignal, starter: string[] = []): Promise<Answer> {
   const rights = findRights(command)
@@ -141,6 +144,7 @@ async function runFixed(command: string, signal: AbortSignal, starter: string[] 
 /**
  * Reads the statistics of HAProxy from its socket.
  * The path must not contain a link, because the directory of the socket often belongs to HAProxy.
+ * It connects through the open descriptor, so that nobody can replace the file after the test.
  */
 async function askHaproxy(path: string, signal: AbortSignal): Promise<Answer> {
   const descriptor: number = openSync(path, onlyPath | constants.O_NOFOLLOW)

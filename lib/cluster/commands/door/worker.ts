@@ -1,4 +1,8 @@
-/** The worker of the privileged helper runs one check for a caller. It allows the same calls as the restricted key for ssh. */
+/**
+ * The worker of the privileged helper runs one check for a caller. It allows the same calls as the restricted key for ssh.
+ * It is not root, but may read all files. For anything else, it sends an order to its supervisor, which is root.
+ * It reads one request as JSON, and prints the result of the check or a refusal.
+ */
 
 import { readSync, writeSync } from 'node:fs'
 import { Socket } from 'node:net'
@@ -46,6 +50,7 @@ export async function runHelperWorker(
   surroundings: CheckEnvironment,
   checks: AllowedChecks,
 ): Promise<Result> {
+  // This process may read all files, so it must not follow a link that another user may have made.
   enableLinkGuard()
   const decline = ({ text, hint }: Failure): never =>
     (surroundings.exit ?? (() => process.exit(3)))(refuse(text, hint?.[0]))
@@ -53,6 +58,7 @@ export async function runHelperWorker(
   try {
     const { words, colour, isTerminal, isNrpe, network, keyAllows } = readRequest()
     greetCaller()
+    // A check is about the network namespace of its caller.
     if (network !== undefined && network !== identifyNetwork())
       return refuse('the privileged helper is in another network namespace')
     // Root has a list of the risky options that it allows. For a call by ssh, the key must allow an option too (`keyAllows`).
@@ -60,6 +66,7 @@ export async function runHelperWorker(
     if (allowedByRoot.length > 0) probes.helper?.demandRoot(`${helperSettings}/${user}`)
     const allowed: string[] = allowedByRoot.filter(option => keyAllows?.includes(option) ?? true)
     const { check, argv } = await authorizeCall(words, allowed, 'the privileged helper', checks, probes)
+    // The checks recognize a call by NRPE from this variable, whatever its value.
     if (isNrpe) process.env.NRPE_PROGRAMVERSION = '4'
     return await run(check, argv, signal, { ...surroundings, probes, colour, isTerminal })
   } catch (error) {
@@ -128,13 +135,13 @@ type SendToSupervisor = (order: string, signal?: Signal) => Promise<SupervisorRe
  * Returns the probes of the worker. It reads files itself, and asks the supervisor for all that needs more privileges.
  * @param decline ends this process, so that the caller runs the check with its own rights
  */
-function makeWorkerProbes(own: Probes, decline: (problem: Failure) => never): Probes {
+function makeWorkerProbes(ownProbes: Probes, decline: (problem: Failure) => never): Probes {
   const ask: SendToSupervisor = connectToSupervisor(() => process.exit(3))
   const command: Probes['command'] = async (program, argv, deadline) => {
     if (program === 'sudo') return failure('denied', 'the privileged helper does not use sudo')
     const words: string[] = [program, ...argv]
     const isFixed: boolean = words.every(isWord) && findRights(words.join(' ')) !== undefined
-    return isFixed ? runFixed(words, ask, demandRoot, deadline) : own.command(program, argv, deadline)
+    return isFixed ? runFixed(words, ask, demandRoot, deadline) : ownProbes.command(program, argv, deadline)
   }
   // demandRoot() declines the call if another user than root may change the file.
   // It tests each file once: only root can change its owner, and several checks read the same one.
@@ -153,16 +160,18 @@ function makeWorkerProbes(own: Probes, decline: (problem: Failure) => never): Pr
     ownedByRoot.add(path)
   }
   return {
-    ...own,
+    ...ownProbes,
     helper: {
       demandRoot,
       async runThrice(words, { signal }) {
         const { stdout = '' } = words.every(isWord) ? await ask(`thrice ${words.join(' ')}`, signal) : {}
         return stdout.split('\0').slice(0, -1)
       },
+      // `seconds` is -t. The caller waits `spareSeconds` longer, and the supervisor kills this process after twice that margin.
       killAfter: seconds => void ask(`limit ${seconds + 2 * spareSeconds}`),
       async isSetUserId(pid) {
         const { code, stdout } = await ask(`mode ${pid}`)
+        // An unknown mode counts as set-user-ID.
         return code !== 0 || (Number(stdout) & 0o4000) !== 0
       },
     },
@@ -171,9 +180,9 @@ function makeWorkerProbes(own: Probes, decline: (problem: Failure) => never): Pr
     statistics: (place, deadline) =>
       place.address.startsWith('/')
         ? askStatistics(place.address, ask, deadline)
-        : own.statistics(place, deadline),
+        : ownProbes.statistics(place, deadline),
     async configFiles(path, id, deadline, reader, owner, kept) {
-      const files = await own.configFiles(path, id, deadline, reader, owner, kept)
+      const files = await ownProbes.configFiles(path, id, deadline, reader, owner, kept)
       if (files.ok) listFilesThatRootMustOwn(files.value, owner).forEach(demandRoot)
       return files
     },
@@ -201,6 +210,10 @@ function listFilesThatRootMustOwn(
   )
 }
 
+/**
+ * Opens the channel to the supervisor, on file descriptor 3. An order is a line `ID ORDER`, and `ID end` aborts it.
+ * A reply is a line of JSON with that id. Its `code` is an exit code, or the name of an error such as `ABORT_ERR`.
+ */
 function connectToSupervisor(onEnd: () => void): SendToSupervisor {
   const channel = new Socket({ fd: 3 }).on('error', () => undefined).once('close', onEnd)
   const waiting = new Map<string, (reply: SupervisorReply) => void>()
@@ -236,10 +249,10 @@ async function runFixed(
   const [program = ''] = words
   const path = locateProgram(program)
   if (!path.ok) return path
-  const own: Deadline = limitTime(program, deadline)
-  const { code, signal, stdout = '', stderr = '' } = await ask(`run ${words.join(' ')}`, own.signal)
+  const limited: Deadline = limitTime(program, deadline)
+  const { code, signal, stdout = '', stderr = '' } = await ask(`run ${words.join(' ')}`, limited.signal)
   if (code === 'ABORT_ERR')
-    return { ...explainTimeout(program, own), said: { stdout, stderr }, seconds: own.seconds }
+    return { ...explainTimeout(program, limited), said: { stdout, stderr }, seconds: limited.seconds }
   // The supervisor runs no program that another user may change.
   if (code === 'EPERM') demandRoot(path.value)
   if (typeof code === 'string' && stdout === '')
@@ -255,6 +268,7 @@ async function runFixed(
   })
 }
 
+/** Lets the supervisor read the statistics of HAProxy from a Unix socket. Only links that root has made are followed. */
 async function askStatistics(
   socket: string,
   ask: SendToSupervisor,

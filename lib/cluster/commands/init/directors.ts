@@ -30,6 +30,7 @@ export function refuseSilent({ site, sources, silentPeers }: FoundCluster, probe
   const silent = nameDirectors(sources).filter(({ silence }) => silence !== undefined)
   const silence = silent[0]?.silence
   if (silence !== undefined) {
+    // The message names all directors with the same reason as the first.
     const names: string[] = silent.flatMap(director =>
       director.silence?.text === silence.text ? director.name : [],
     )
@@ -48,14 +49,15 @@ export function refuseSilent({ site, sources, silentPeers }: FoundCluster, probe
     )
     throw new UserError(`${subject} by ${nameTransport(site)}: ${silence.text}`, hint)
   }
-  const doubtful = nameDirectors(sources).find(
+  const withTraces = nameDirectors(sources).find(
     ({ given, description }) => given.keepalived === false && description?.withoutKeepalived !== 'no trace',
   )
-  if (doubtful !== undefined)
-    throw new UserError(`${doubtful.name} has a process, an enabled unit or a configuration of keepalived`, [
-      fix('Remove --no-keepalived'),
-      orElse(fix('Remove what is left of keepalived there')),
-    ])
+  if (withTraces !== undefined)
+    throw new UserError(
+      `${withTraces.name} has a process, an enabled unit or a configuration of keepalived`,
+      [fix('Remove --no-keepalived'), orElse(fix('Remove what is left of keepalived there'))],
+    )
+  // If only one director is named, its unicast peers are queried as directors too.
   const [peer] = nameDirectors(silentPeers)
   if (peer !== undefined)
     throw new UserError(
@@ -77,7 +79,10 @@ function adviseSetup(silence: string, probes: Probes): Hint | undefined {
     : undefined
 }
 
-/** The directors with the names and the addresses that the monitoring will use. */
+/**
+ * Returns the directors with the names and the addresses that the monitoring will use.
+ * An address that does not resolve is taken as an alias from ~/.ssh/config.
+ */
 export function identifyDirectors(
   { sources }: FoundCluster,
   context: Context,
@@ -100,19 +105,21 @@ export function identifyDirectors(
 function chooseName(director: ConfiguredDirector, all: readonly ConfiguredDirector[]): string {
   const shortOf = ({ description }: ConfiguredDirector): string =>
     description?.hostName.split('.', 1)[0] ?? ''
-  const own: string = shortOf(director)
+  const shortName: string = shortOf(director)
   const isTaken: boolean = all.some(
     configuredDirector =>
-      configuredDirector !== director && [configuredDirector.name, shortOf(configuredDirector)].includes(own),
+      configuredDirector !== director &&
+      [configuredDirector.name, shortOf(configuredDirector)].includes(shortName),
   )
-  const isUsable: boolean = /^[A-Za-z][\w-]{0,62}$/.test(own) && own !== 'localhost' && !isTaken
-  return parseAddress(director.name) !== undefined && isUsable ? own : director.name
+  const isUsable: boolean = /^[A-Za-z][\w-]{0,62}$/.test(shortName) && shortName !== 'localhost' && !isTaken
+  return parseAddress(director.name) !== undefined && isUsable ? shortName : director.name
 }
 
 /** Resolves a host name that only ~/.ssh/config knows. Ping, NRPE and the user of the monitoring system need an address. */
 async function resolveAlias({ address, description }: ConfiguredDirector, context: Context): Promise<string> {
   const config = await readSshConfig(address, context.probes, context.deadline)
   const target: string = parseHost(config.get('hostname') ?? '') ?? address
+  // If ssh has no HostName for it either, use the first address that the director reports.
   return target === address ? (description?.addresses[0] ?? address) : target
 }
 
@@ -126,14 +133,16 @@ export async function keepLogin(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Site['ssh']> {
-  const asked: ConfiguredDirector[] = nameDirectors(sources)
-  const at: number = directors.findIndex(({ address }, index) => address !== asked[index]?.address)
+  const asTyped: ConfiguredDirector[] = nameDirectors(sources)
+  // The site file has one login for all hosts, so the first director with a replaced address decides.
+  const at: number = directors.findIndex(({ address }, index) => address !== asTyped[index]?.address)
   if (at < 0 || site.transport !== 'ssh') return site.ssh
-  const [alias, bare] = await Promise.all(
-    [asked, directors].map(each => readSshConfig(each[at]?.address ?? '', probes, deadline)),
+  const [ofAlias, ofAddress] = await Promise.all(
+    [asTyped, directors].map(each => readSshConfig(each[at]?.address ?? '', probes, deadline)),
   )
+  // Only keep the settings that ssh would not use for the plain address anyway.
   const [user, port, jump] = ['user', 'port', 'proxyjump'].map(name =>
-    alias?.get(name) === bare?.get(name) ? undefined : alias?.get(name),
+    ofAlias?.get(name) === ofAddress?.get(name) ? undefined : ofAlias?.get(name),
   )
   return {
     ...site.ssh,
@@ -173,6 +182,7 @@ export async function findOwnAddresses(hosts: readonly string[], deadline: Deadl
 async function findSource(address: string): Promise<string | undefined> {
   const socket = createSocket(familyOf(address) === 4 ? 'udp4' : 'udp6')
   try {
+    // Any port would do.
     socket.connect(9, address)
     await once(socket, 'connect')
     return socket.address().address.replace(/%.*/, '')

@@ -62,6 +62,8 @@ const maxAsked: number = 100
 /**
  * Examines what the directors have described, and returns the content of the site file.
  * Its services are the virtual servers of IPVS (`balanced`), and the ports at which a director itself serves a VIP (`local`).
+ * It first queries the pools of HAProxy and nginx, then connects to each service, and then tests the VIPs and real servers.
+ * A service has `answersAt`, its VIP, if it has responded. A silent VIP or server only counts as normal if services respond.
  * @param site has the transport that the monitoring will use
  * @param reached has the one by which the directors have responded
  */
@@ -78,6 +80,7 @@ export async function draftSite(
   const ports = listLocalPorts(
     // The site file can name a program only on a VIP that VRRP moves.
     listVips(directors, [], site).slice(0, maxEntries),
+    // On a VIP with virtual servers, a program only counts if it listens on that VIP, and not on all addresses.
     new Set(balanced.flatMap(({ service }) => (service.kind === 'address' ? service.address : []))),
     directors.flatMap(({ description }) => description?.listening ?? []),
   )
@@ -87,6 +90,7 @@ export async function draftSite(
   const passedOn: Set<string> = listPassedOn(trees)
   const unusedPools: UnusedPools = selectUnusedPools(pools)
   const backendPorts: Set<number> = listBackendPorts(pools, directors)
+  // These flags choose the check of a port. `isBackEnd`: a backend listens on all addresses, and so on the VIP only by accident.
   const local = ports.map(port => ({
     ...port,
     way: findPortWithoutDefault(port, directors),
@@ -94,19 +98,19 @@ export async function draftSite(
     isPassedOn: passedOn.has(keyOf(port)),
     isBackEnd: !port.isBound && backendPorts.has(port.port),
   }))
-  const first = <Item>(all: readonly Item[]): Item[] => all.slice(0, maxEntries)
-  const agents: string[] = addressesOf(directors)
-  const serverAddresses: string[] = first(servers).flatMap(({ addresses }) => addresses)
+  const limit = <Item>(all: readonly Item[]): Item[] => all.slice(0, maxEntries)
+  const directorAddresses: string[] = addressesOf(directors)
+  const serverAddresses: string[] = limit(servers).flatMap(({ addresses }) => addresses)
   const [services, hostNames, monitoring] = await Promise.all([
-    findServices(first(balanced), local.slice(0, Math.max(0, maxEntries - balanced.length)), context),
+    findServices(limit(balanced), local.slice(0, Math.max(0, maxEntries - balanced.length)), context),
     findHostNames(serverAddresses, context),
-    site.transport === 'nrpe' ? findOwnAddresses(agents, deadline) : [],
+    site.transport === 'nrpe' ? findOwnAddresses(directorAddresses, deadline) : [],
   ])
   const ownAddresses = new Map(directors.map(({ name, addresses }) => [name, addresses]))
-  const realServers = nameRealServers(first(servers), hostNames, ownAddresses)
+  const realServers = nameRealServers(limit(servers), hostNames, ownAddresses)
   const answering = new Set(services.flatMap(({ key, answersAt }) => (answersAt === undefined ? [] : key)))
   const [examined, unreachable] = await Promise.all([
-    examineVips(first(vips), listWorkingVips(vips, services), context),
+    examineVips(limit(vips), listWorkingVips(vips, services), context),
     findUnreachable(
       realServers.filter(({ key }) => !ownAddresses.has(key)),
       balanced.filter(({ key }) => answering.has(key)),
@@ -120,6 +124,7 @@ export async function draftSite(
     directors: directors.map(({ name, address, description }) => ({
       name,
       ...(address !== name && { address }),
+      // `no trace`: the host has no process, enabled unit or configuration of keepalived.
       ...(description?.withoutKeepalived === 'no trace' && { keepalived: false as const }),
     })),
     vips: examined,
@@ -145,6 +150,10 @@ function findPortWithoutDefault(
     .find(each => each.port === port && each.address === (isBound ? vip : undefined))
 }
 
+/**
+ * Returns the top-level settings. The sections ssh and nrpe only get the values that differ from the defaults.
+ * `monitoring` are the addresses of this host, for allowed_hosts of NRPE.
+ */
 function listSettings(site: Site, monitoring: readonly string[]): SiteDraft['settings'] {
   const { cluster, transport } = site
   const sections = (['ssh', 'nrpe'] as const).flatMap(name => {
@@ -167,8 +176,9 @@ function listSettings(site: Site, monitoring: readonly string[]): SiteDraft['set
 function listWorkingVips(vips: readonly string[], services: readonly FoundService[]): ReadonlySet<string> {
   const answering = new Set(services.flatMap(({ answersAt }) => answersAt ?? []))
   if (answering.size === 0) return answering
-  const busy = new Set(services.flatMap(({ key, value }) => (value && parseSiteKey(key)?.host) ?? []))
-  return new Set(vips.filter(vip => answering.has(vip) || !busy.has(vip)))
+  // A service without a `value` is only a comment in the site file.
+  const withService = new Set(services.flatMap(({ key, value }) => (value && parseSiteKey(key)?.host) ?? []))
+  return new Set(vips.filter(vip => answering.has(vip) || !withService.has(vip)))
 }
 
 /**
@@ -191,6 +201,7 @@ async function ignoresPing(target: string, { probes, deadline }: Context): Promi
   const request = { target, packets: 3, interval: 0.2, seconds: 2, size: 56 }
   const reply = await probes.ping(request, withinSeconds(5, deadline))
   if (!reply.ok) return reply.kind === 'unreachable'
+  // Without `sent`, ping was killed before its summary, so the loss is unknown.
   return reply.value.sent !== undefined && reply.value.received === 0
 }
 
@@ -223,15 +234,18 @@ async function askForTrees(
     : []
 }
 
-/** Returns the services whose requests a proxy does not read, but passes on to working backends: `192.0.2.10:443`. */
+/**
+ * Returns the services whose requests a proxy does not read, but passes on to working backends: `192.0.2.10:443`.
+ * `hasServer` is `yes` if a pool certainly has a usable server. The protocol `tls` means that the proxy does not decrypt.
+ */
 export function listPassedOn(trees: readonly Tree[]): Set<string> {
   const pools: Pool[] = trees.flatMap(tree => tree.pools)
   const broken: string[] = pools.flatMap(pool => (hasServer(pool) === 'yes' ? [] : pool.services))
-  const read: string[] = trees
+  const readByProxy: string[] = trees
     .flatMap(({ websites }) => websites.flatMap(({ access = [] }) => access))
     .flatMap(({ service, protocol }) => (protocol === 'tls' ? [] : service))
   const all = new Set(pools.flatMap(({ services }) => services))
-  return new Set([...all.difference(new Set([...broken, ...read]))].map(shortenKey))
+  return new Set([...all.difference(new Set([...broken, ...readByProxy]))].map(shortenKey))
 }
 
 /** Returns the ports of the directors to which a proxy sends its clients, except for ports with backends of their own. */
@@ -261,9 +275,10 @@ const samples: number = 4
 const connectSeconds: number = 3
 
 /**
- * Finds the real servers in networks that only the directors reach.
+ * Returns the names of the real servers in networks that only the directors reach. It assumes networks of /24 or /64.
  * If any tested server responds, its network is reachable: a single one may be down.
- * @param serving the virtual servers that have responded through their VIP
+ * @param servers each with its name as `key`, and its addresses as `value`
+ * @param serving the virtual servers that have responded through their VIP. Only their servers are tested: others may be down
  */
 export async function findUnreachable(
   servers: readonly SiteEntry<readonly string[]>[],
@@ -276,7 +291,7 @@ export async function findUnreachable(
   // The jump host may reach their agents.
   if (isSsh && listJumps(site).length > 0) return []
   const port: number = isSsh ? (findSshPort(site) ?? 22) : site.nrpe.port
-  const used = new Set(serving.flatMap(({ block }) => addressesOf(block.realServers)))
+  const ofServing = new Set(serving.flatMap(({ block }) => addressesOf(block.realServers)))
   const isSilent = async ({ value: [host = ''] = [] }: SiteEntry<readonly string[]>): Promise<boolean> => {
     const request = { target: host, packets: 1, interval: 1, seconds: 1, size: 56 }
     const reply = await probes.ping(request, withinSeconds(connectSeconds, deadline))
@@ -285,16 +300,16 @@ export async function findUnreachable(
     const opened = await probes.tcp({ target: { host, port } }, withinSeconds(connectSeconds, deadline))
     if (opened.ok) return false
     if (opened.kind !== 'refused') return opened.kind === 'timeout' || opened.kind === 'unreachable'
-    // A firewall on the path may have refused the connection instead of the server.
+    // A firewall on the path may have refused the connection instead of the server. Then another host has answered the ping.
     return reply.ok && reply.value.notices.some(({ from }) => from !== host)
   }
   const networks = Map.groupBy(servers, ({ value: [address = ''] = [] }) =>
     networkOf(address, usualPrefix[familyOf(address)]),
   )
   const found = await runInTurns([...networks.values()], async same => {
-    const asked = same.filter(({ value = [] }) => value.some(each => used.has(each))).slice(0, samples)
-    const silent: boolean[] = await Promise.all(asked.map(isSilent))
-    return asked.length === 0 || silent.includes(false) ? [] : keysOf(same)
+    const tested = same.filter(({ value = [] }) => value.some(each => ofServing.has(each))).slice(0, samples)
+    const silent: boolean[] = await Promise.all(tested.map(isSilent))
+    return tested.length === 0 || silent.includes(false) ? [] : keysOf(same)
   })
   return found.flat()
 }
@@ -309,7 +324,8 @@ interface UnusedPools {
 }
 
 /**
- * Finds the pools that nobody uses.
+ * Finds the pools that nobody uses: on each director, they have no usable server (`hasServer`), and no sign that they have ever
+ * had a server or a client (`showsUse`). With a dead server, that is only certain if a counter shows no client (`hadClient`).
  * @param pools those of all directors
  */
 export function selectUnusedPools(pools: readonly Pool[]): UnusedPools {
@@ -320,17 +336,17 @@ export function selectUnusedPools(pools: readonly Pool[]): UnusedPools {
     hasServer(pool) === 'no' &&
     !showsUse(pool) &&
     (!hasDead(pool) || pool.services.every(key => served.has(key)))
-  const empty = [...Map.groupBy(pools, ({ name }) => name)].filter(([, same]) => same.every(mayBeUnused))
-  const certain: string[] = empty.flatMap(([name, same]) =>
+  const candidates = [...Map.groupBy(pools, ({ name }) => name)].filter(([, same]) => same.every(mayBeUnused))
+  const certain: string[] = candidates.flatMap(([name, same]) =>
     same.every(pool => pool.hadClient === false || !hasDead(pool)) ? name : [],
   )
   const needed = new Set(pools.flatMap(({ name, services }) => (certain.includes(name) ? [] : services)))
   // Only a port whose pool asks for followers, such as the replicas of a database, can be idle.
   // Any other port may serve a redirect or a file beside its pools.
-  const idle = new Set(pools.flatMap(({ needs, services }) => (needs === 'follower' ? services : [])))
+  const ofFollowers = new Set(pools.flatMap(({ needs, services }) => (needs === 'follower' ? services : [])))
   return {
     certain,
-    doubtful: empty.flatMap(([name]) => (certain.includes(name) ? [] : name)),
-    idleServices: [...idle.difference(needed)].map(shortenKey),
+    doubtful: candidates.flatMap(([name]) => (certain.includes(name) ? [] : name)),
+    idleServices: [...ofFollowers.difference(needed)].map(shortenKey),
   }
 }

@@ -37,6 +37,7 @@ export type DetectedService =
       readonly proxyProtocol?: ProxyVersion
     }
 
+/** The timeouts of the attempts. */
 const seconds = { connection: 3, greeting: 0.5, redis: 1, page: 5 } as const
 
 /** The ports that get no HTTP request: Redis would log an attack, a printer would print it, and a log server would store it. */
@@ -46,18 +47,24 @@ const notForHttp: ReadonlySet<number> = new Set([
   9042, 9092, 9100, 11211, 24224, 26379, 27017,
 ])
 
-/** Finds out what answers at a port. It sends GET, perhaps after a PROXY header, only to a server that does not greet first. */
+/**
+ * Finds out what answers at a port. It connects, tries the handshake that is usual for this port, and waits for a greeting.
+ * Only a server that does not greet first gets a GET. If it rejects that, it gets one after each version of the PROXY header.
+ */
 export async function detectService(service: ServiceEndpoint, context: Context): Promise<DetectedService> {
   const { probes, deadline } = context
   const target: Target = { host: service.vip, port: service.port }
   const opened = await probes.tcp({ target }, withinSeconds(seconds.connection, deadline))
   if (!opened.ok) return { kind: 'silent', reason: opened.text }
   const usual: HandshakeProtocol | undefined = guessByPort(service.port)
-  const tried: HandshakeAttempt | undefined = usual && (await tryProtocolHandshake(usual, target, context))
-  if (tried !== undefined && (tried.outcome.ok || notForHttp.has(service.port)))
-    return { kind: 'exchange', ...tried }
+  const handshake: HandshakeAttempt | undefined =
+    usual && (await tryProtocolHandshake(usual, target, context))
+  // After a failed handshake, a port such as 5000 may still be a web server.
+  if (handshake !== undefined && (handshake.outcome.ok || notForHttp.has(service.port)))
+    return { kind: 'exchange', ...handshake }
   if (notForHttp.has(service.port)) return { kind: 'tcp' }
   if (service.port !== 80 && service.port !== 443) {
+    // `greetingMs` is how long a server on this port may need for its greeting.
     const maxWait: number = Math.max(seconds.greeting, findPortConvention(service.port).greetingMs / 1000)
     const heard = await probes.tcp({ target, expect: ['\n'] }, withinSeconds(maxWait, deadline))
     if (heard.ok && heard.value.bytes > 0) {
@@ -80,7 +87,10 @@ function isRejection(responder: DetectedService): boolean {
   return 'status' in responder ? responder.status === 400 : 'hasClosed' in responder
 }
 
-/** Tries HTTPS, Redis and HTTP, in this order. `port % 1000` and `port % 10_000` also match ports such as 8443 and 16443. */
+/**
+ * Tries HTTPS, Redis and HTTP, in this order. `port % 1000` and `port % 10_000` also match ports such as 8443 and 16443.
+ * `ask(false)` uses TLS without verifying the certificate, `ask(true)` verifies it, and `ask()` uses no TLS.
+ */
 async function requestPage(
   service: ServiceEndpoint,
   proxyProtocol: ProxyVersion | undefined,
@@ -102,6 +112,7 @@ async function requestPage(
       headers.some(([name]) => /^(?:audit-id$|x-kubernetes-)/.test(name)) ||
       (service.port % 10_000 === 6443 && (status === 401 || status === 403))
     const ready = isApi ? await ask(false, '/readyz') : undefined
+    // The API answers 200 if it is ready, 500 if it is not, and 401 if it refuses anonymous requests.
     if (ready?.ok && [200, 401, 500].includes(ready.value.status))
       return { kind: 'kubernetes', status: ready.value.status, isUntrusted }
     return { kind: 'https', status, isUntrusted }
@@ -125,7 +136,7 @@ async function requestPage(
 }
 
 /**
- * True if the port answers like Redis.
+ * True if the port answers like Redis, whose errors begin with `-`. Typical web ports are not tested.
  * The request has no Host header, which Redis would log as an attack; without it, Redis only responds with an error.
  */
 async function isRedis(
@@ -152,15 +163,15 @@ function makeRequest(
   { vip, port, hostname, url = '/' }: ServiceEndpoint,
   verify: boolean | undefined,
 ): HttpRequest {
-  const { host = vip, port: named = port } = parseEndpoint(hostname ?? '') ?? {}
-  const isUsual: boolean = named === (verify === undefined ? 80 : 443)
-  const header: string = formatEndpoint(host, named)
+  const { host = vip, port: hostPort = port } = parseEndpoint(hostname ?? '') ?? {}
+  const isDefaultPort: boolean = hostPort === (verify === undefined ? 80 : 443)
+  const header: string = formatEndpoint(host, hostPort)
   return {
     target: { host: vip, port, ...(verify === undefined ? {} : { tls: { serverName: host, verify } }) },
     method: 'GET',
     path: url,
     headers: [
-      ['Host', isUsual ? header.replace(/:\d+$/, '') : header],
+      ['Host', isDefaultPort ? header.replace(/:\d+$/, '') : header],
       ['User-Agent', `lvs-checks/${version}`],
       ['Accept', '*/*'],
     ],

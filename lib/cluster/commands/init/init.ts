@@ -58,11 +58,13 @@ export async function runInit(
   }
 }
 
+/** Examines the cluster, writes the site file, and returns the report. Throws `UserError` on failure. */
 async function init(options: InitOptions, program: InitContext, deadline: Deadline): Promise<string> {
   const { director, nrpe, replace } = options
   const { checks, probes, siteDirectory } = program
   if (director.length === 0) throw new UserError('no director is given: lvs-checks init lvs1 lvs2 --ssh')
   const cluster: string = chooseName(options)
+  // This splits `lvs1,lvs2`, lets `ssh://lvs1` imply --ssh, and moves a word such as `shop.yaml` to `site`.
   const given = await expandWords(
     { ...defaultClusterOptions(), ...options, cluster, config: director },
     probes,
@@ -87,6 +89,7 @@ async function init(options: InitOptions, program: InitContext, deadline: Deadli
 
 /**
  * Queries the directors and tests their services, and returns the content of the site file.
+ * @param isForNrpe true if the monitoring will use NRPE, even if this query uses ssh
  * @param path where the site file will be
  * @throws UserError
  */
@@ -98,8 +101,10 @@ export async function examineCluster(
 ): Promise<SiteDraft> {
   const { probes, deadline } = context
   const found = await findCluster(given, context)
+  // This throws unless each director has sent its configuration.
   refuseSilent(found, probes)
   const directors = await identifyDirectors(found, context)
+  // The directors may have got other names and addresses, so their logins and ports must follow them.
   const reached: Site = keepPorts(
     { ...found.site, ssh: await keepLogin(found, directors, probes, deadline) },
     directors,
@@ -177,9 +182,11 @@ function writeSite(path: string, text: string, replace: boolean): void {
 /** True if only root may enter the directory. It may contain copies with passwords, so `init` leaves it to the user to open it. */
 function isClosed(directory: string): boolean {
   const { mode, uid, gid } = statSync(directory)
+  // Others cannot enter, root is the owner, and the group is root or cannot enter either.
   return (mode & 0o001) === 0 && uid === 0 && (gid === 0 || (mode & 0o010) === 0)
 }
 
+/** Runs work on the site file, and turns a system error into a `UserError` with hints. */
 function attempt<Value>(path: string, work: () => Value): Value {
   try {
     return work()

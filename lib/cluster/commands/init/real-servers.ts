@@ -30,11 +30,13 @@ export function nameRealServers(
   }
   const chosen = new Map(
     [...byFull].flatMap(([full, same]) => {
+      // Use the short name unless two full names share it. Servers without a name have the full name '', which is not valid.
       const name: string = byShort.get(shortOf(full))?.length === 1 ? shortOf(full) : full
       const isUsable = validName.test(name) && !directors.has(name) && isOneHost(same)
       return isUsable ? [[full, name] as const] : []
     }),
   )
+  // A server without a usable name keeps its default name.
   const byName = Map.groupBy(
     servers,
     server => findFirst(server.addresses, directorOf) ?? chosen.get(fullOf(server)) ?? server.name,

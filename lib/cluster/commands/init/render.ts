@@ -15,8 +15,10 @@ const aboutUnused: string =
   'An unused pool has no backend, and shows no client. It causes no alarm: remove it from unused-pools if it should work.'
 const aboutDoubtful: string = 'If no client needs a pool whose backends are down, list it under unused-pools'
 
+/** Ends a line of `unreachable-hosts` that only stays until the setup has given this real server its agent. */
 const agentMark: string = ' # no agent yet: lvs-checks setup --real-servers removes this line'
 
+/** Renders the site file. `flow` writes a value as YAML on one line. The `offers` are comments with settings that may apply. */
 export function renderSite(draft: SiteDraft): string {
   const { settings, directors, vips, realServers, services } = draft
   const hasCertificate: boolean = services.some(({ value }) => value?.check === 'https')
@@ -65,9 +67,11 @@ export function removeAgentMarks(text: string, names?: readonly string[]): strin
     .split('\n')
     .filter(line => !isMark(line))
     .join('\n')
+  // If that was the last entry, remove the key too.
   return kept === text ? text : kept.replace(/^unreachable-hosts:\r?\n(?!(?:\s*#.*\n)*\s*- )/m, '')
 }
 
+/** Renders a section, with the `note` of each entry above it. An entry without a value is a service that is commented out. */
 function renderSection(name: string, entries: readonly SiteEntry<unknown>[]): string[] {
   if (entries.length === 0) return []
   const lines: string[] = entries.flatMap(({ key, value, note }) => {
@@ -99,11 +103,16 @@ export function renderReport(draft: SiteDraft, written: WrittenSiteFile): string
   const sums = listFound(draft).flatMap(([noun, { length }]) =>
     length === 0 && noun === 'real server' ? [] : count(length, noun),
   )
-  const isFound: boolean = dirname(resolve(path)) === siteDirectory && /\.ya?ml$/.test(path)
-  const status = ['lvs-checks status', isFound ? [] : `--site ${quoteWord(path)}`, needsSsh ? '--ssh' : []]
+  const isFoundByDefault: boolean = dirname(resolve(path)) === siteDirectory && /\.ya?ml$/.test(path)
+  const status = [
+    'lvs-checks status',
+    isFoundByDefault ? [] : `--site ${quoteWord(path)}`,
+    needsSsh ? '--ssh' : [],
+  ]
   const lines: string[] = [
     ...describeDraft(draft),
     '',
+    // Real servers that only the directors reach get no agent.
     ...(realServers.length === unreachable.length ? [] : ['install this package on the real servers too']),
     ...(isClosed
       ? [`let the monitoring system enter the directory: chmod o+x ${quoteWord(dirname(path))}`]

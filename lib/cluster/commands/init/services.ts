@@ -2,6 +2,8 @@
  * Chooses the check of each service for `lvs-checks init`, by connecting to it.
  * Each result is a line of the site file. With `value: {}` it has the defaults, and with `value: undefined` it is only a comment.
  * `note` is a comment for the user. `answersAt` is the VIP, and is only set if the service has responded.
+ * A `responder` is what `detectService` has found. It has a `status` if it speaks HTTP. Its kind is `silent` if the connection
+ * has failed, and `exchange` after a handshake with a database or mail server. `block` is the configuration of a virtual server.
  */
 
 import type { PortWithoutDefaultSite } from '@lvs/balancers/proxy'
@@ -31,7 +33,7 @@ import { chooseCheckByHandshake } from './handshakes.ts'
 import { acceptsConnection, type DetectedService, detectService, type ServiceEndpoint } from './identify.ts'
 
 interface ProxyPort extends LocalPort {
-  /** Set if the proxy has no website for a request without a name. */
+  /** Set if the proxy has no website for a request without a name. It has a name and a path that reach one, if there is any. */
   readonly way?: PortWithoutDefaultSite | undefined
   /** True if the port only leads to unused pools. */
   readonly isIdle?: boolean
@@ -52,12 +54,12 @@ export async function findServices(
   context: Context,
 ): Promise<FoundService[]> {
   const keys: ReadonlySet<string> = new Set(keysOf(balanced))
-  const others = local.filter(({ vip, port }) => !keys.has(formatEndpoint(vip, port)))
+  const programPorts = local.filter(({ vip, port }) => !keys.has(formatEndpoint(vip, port)))
   const [virtual, programs, nameServers] = await Promise.all([
     runInTurns(balanced, service => examineVirtualServer(service, context)),
-    runInTurns(others, other => examineLocalPort(other, context)),
+    runInTurns(programPorts, other => examineLocalPort(other, context)),
     runInTurns(
-      others.filter(({ vip, port }) => port === 53 && !keys.has(`${formatEndpoint(vip, port)}/udp`)),
+      programPorts.filter(({ vip, port }) => port === 53 && !keys.has(`${formatEndpoint(vip, port)}/udp`)),
       other => examineNameServer(other, context),
     ),
   ])
@@ -81,14 +83,20 @@ function commentOutIfSilent(found: FoundService): FoundService {
   return { key, value: undefined, note: 'The checks have seen no client of it. Add it if clients need it.' }
 }
 
+/**
+ * Chooses the check of a virtual server. For TCP, it detects the protocol with the page that the health checks request.
+ * It then connects to up to four real servers. If none accepts, the entry turns the direct requests to them off.
+ */
 async function examineVirtualServer(virtual: ConfiguredService, context: Context): Promise<FoundService> {
   const { key, service, block } = virtual
   if (service.kind === 'fwmark')
     return { key, value: {}, note: 'Add the address and the port that clients use.' }
-  const asked: FoundService | undefined = await examineDnsOrUdp(virtual, context)
-  if (asked !== undefined) return asked
+  const dnsOrUdp: FoundService | undefined = await examineDnsOrUdp(virtual, context)
+  if (dnsOrUdp !== undefined) return dnsOrUdp
+  // This is SCTP, which no check can test.
   if (block.protocol !== 'TCP') return { key, value: { check: 'none' } }
   const endpoint = endpointOf(virtual)
+  // The virtual server has port 0, which stands for all ports.
   if (endpoint === undefined) return { key, value: {}, note: 'Add a port that clients use.' }
   const { hostname, url } = callOverTcp(virtual, endpoint, { check: 'http' }).options
   const { realserver = [] } = chooseDirectRequests(virtual, endpoint)
@@ -127,6 +135,7 @@ async function examineVirtualServer(virtual: ConfiguredService, context: Context
   }
 }
 
+/** Chooses the check of a port at which a program on a director listens. Returns undefined if the port gets no line. */
 async function examineLocalPort(local: ProxyPort, context: Context): Promise<FoundService | undefined> {
   const key: string = formatEndpoint(local.vip, local.port)
   if (local.isIdle)
@@ -146,7 +155,7 @@ async function examineLocalPort(local: ProxyPort, context: Context): Promise<Fou
     return { key, value: undefined, note: 'The proxy has no website there, only statistics or the like.' }
   const serviceEndpoint: ServiceEndpoint = { ...local, hostname, url }
   const responder: DetectedService = await detectService(serviceEndpoint, context)
-  // An sshd that listens on all addresses is the login of the director, not a service of the VIP.
+  // An sshd that listens on all addresses (not `isBound`) is the login of the director, not a service of the VIP.
   if (responder.kind === 'ssh' && !local.isBound) return undefined
   const ofRouter = local.isPassedOn && hostname === undefined ? chooseForRouter(responder) : undefined
   if (ofRouter !== undefined) return { key, ...ofRouter, answersAt: local.vip }
@@ -224,8 +233,11 @@ function chooseCheck(
 }
 
 /**
- * Assigns a service found on a director's port to the firewall mark that it belongs to.
+ * Assigns a service found on a director's port to the firewall mark that it belongs to, and returns all services.
  * A director that is a real server too listens on the port of its mark, so that service is not a program beside IPVS.
+ * A mark gets the service if exactly one has responded at a port of its real servers or health checks.
+ * If a second mark fits, and has the same real servers, it is the same service on another director, and gets no check.
+ * @param found the services that were found for `balanced`
  * @param local the services that were found at the ports of the directors
  */
 export function assignToMarks(
@@ -270,18 +282,20 @@ async function examineDnsOrUdp(
 ): Promise<FoundService | undefined> {
   const { key, block } = virtual
   const endpoint = endpointOf(virtual)
-  const plan = (given?: SiteService): CheckCall | undefined => {
+  const planCall = (given?: SiteService): CheckCall | undefined => {
     const call: CheckCall | undefined = endpoint && callService(virtual, endpoint, given)
     return (
       endpoint &&
       call && { ...call, options: { ...chooseDirectRequests(virtual, endpoint), ...call.options } }
     )
   }
-  const known: CheckCall | undefined = plan()
-  if (known !== undefined && isDnsOrUdpCall(known) && !known.options['any-answer'])
-    return examineCall(key, known, context)
+  // This is the default call. It has `any-answer` if no DNS_CHECK has provided a query.
+  const defaultCall: CheckCall | undefined = planCall()
+  if (defaultCall !== undefined && isDnsOrUdpCall(defaultCall) && !defaultCall.options['any-answer'])
+    return examineCall(key, defaultCall, context)
   if (block.protocol !== 'UDP') return undefined
-  const guess = endpoint?.port === 53 ? plan({ check: 'dns' }) : undefined
+  // Without a known request, only port 53 is worth a try.
+  const guess = endpoint?.port === 53 ? planCall({ check: 'dns' }) : undefined
   const found: FoundService | undefined = guess && (await examineCall(key, guess, context))
   if (found?.answersAt !== undefined)
     return {
@@ -304,6 +318,7 @@ async function examineCall(key: string, call: CheckCall, context: Context): Prom
   const [problem] = await listProblems(call, context)
   const answersAt: string = String(call.options.hostname)
   if (problem === undefined) return { key, value, answersAt }
+  // `realserver-failed` means that direct requests have failed. Any other problem is one of the VIP.
   if (problem.rule !== 'realserver-failed')
     return { key, value, note: `Its check has failed: ${problem.values?.symptom ?? problem.text}.` }
   // If only some real servers fail, that is a fault, and the direct requests stay on.

@@ -32,7 +32,11 @@ const showProcesses: readonly string[] = [
   `sed -i '/^[^#].*hidepid=/s/hidepid=[a-z0-9]*/&,gid=procview/' /etc/fstab`,
 ]
 
-/** Returns the fewest shell commands that give the user of the agent what it lacks. */
+/**
+ * Returns the fewest shell commands that give the user of the agent what it lacks. `closed` are the files that it cannot read,
+ * each with its `barriers`: the paths on the way whose mode denies access. `helper` is set if the privileged helper ("door")
+ * must be enabled, `unneeded` are options that it should not allow, and `processes` is true if /proc hides them.
+ */
 export function planCommands(
   { programs, helper, unneeded, closed, ping, processes, sudo, allowedHosts }: MissingAccess,
   host: GrantHost,
@@ -45,8 +49,8 @@ export function planCommands(
       .toSorted((one, other) => one.lacks.length - other.lacks.length)
       .map(barrier => [barrier.path, barrier]),
   )
-  // `listed` files get an ACL, and `regrouped` ones the group of the agent. A file gets an ACL with --no-door,
-  // if its group may write to it (mode bit 2), or if another group than root and that of the agent has this access.
+  // `listed` files get an ACL, and `regrouped` ones the group of the agent. A file gets an ACL with --no-door, if its group may
+  // write to it (mode bit 2), which the agent must not inherit, or if a group other than root and ours would lose its access.
   const { listed = [], regrouped = [] } = Object.groupBy(barriers.values(), each =>
     host.avoidsHelper || each.groupMode & 2 || (isOpenToGroup(each) && each.gid !== 0 && each.gid !== gid)
       ? 'listed'

@@ -1,6 +1,7 @@
 /**
  * Detects what the user of the monitoring agent lacks on this host: programs, readable files, ping, the log and the
- * privileged helper.
+ * privileged helper. An `AccessRecord` has what the checks have used in a trial run: `paths` with the kind of access, and
+ * `programs`, each with whether it is installed.
  */
 
 import type { Stats } from 'node:fs'
@@ -116,7 +117,10 @@ export function listUnneeded(
   return readRights(nameHelper(account)).automatic.filter(each => !needs.options.includes(each))
 }
 
-/** Sends each call through the privileged helper. Returns the setup that is missing, or the reasons why the helper refuses. */
+/**
+ * Tests the privileged helper. Returns `helper`, the setup to run, if it does not answer, lacks an option that the calls need,
+ * or has an outdated unit. Otherwise it sends each call through the helper, and returns the reasons why that withholds data.
+ */
 export async function testHelper(
   calls: readonly AgentCall[],
   needs: Needs | undefined,
@@ -127,10 +131,13 @@ export async function testHelper(
   if (calls.length === 0 || account.uid === 0) return { refusals: [] }
   const program: string = process.execPath
   const isOpen: boolean = (await tryHelper(account, deadline)).ok
+  // Do not suggest a setup that would fail, for example because another user than root may change the binary.
   const refusal: string | undefined = isOpen ? undefined : findRefusal(program)
   if (refusal !== undefined) return { refusals: [refusal] }
-  const allowed: string[] = readAllowed(nameHelper(account)) ?? []
-  const allow: string[] = uniq(calls.flatMap(({ risky }) => risky)).filter(each => !allowed.includes(each))
+  const alreadyAllowed: string[] = readAllowed(nameHelper(account)) ?? []
+  const allow: string[] = uniq(calls.flatMap(({ risky }) => risky)).filter(
+    each => !alreadyAllowed.includes(each),
+  )
   if (!isOpen || allow.length > 0 || !isUnitCurrent(program))
     return { helper: { program, allow, prunes: allow.length > 0 && explainsAll(needs, calls) }, refusals: [] }
   const answers = await Promise.all(
@@ -146,6 +153,7 @@ export async function testHelper(
     ...answers.flatMap(answer =>
       answer.ok ? [] : `the privileged helper is not used, because ${answer.text}`,
     ),
+    // The helper only reads for a HAProxy or nginx that no ordinary user can have started or configured.
     ...(await findProxies(probes, deadline)).flatMap(({ name, config, isGenuine }) => {
       if (!isGenuine)
         return `the privileged helper is not used for a process of ${name} that is neither root nor the main process of its unit`

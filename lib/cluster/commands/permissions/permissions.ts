@@ -51,6 +51,7 @@ export async function runPermissions(
   probes: Probes,
 ): Promise<Result> {
   if (containsFlag(permissionsOptions, words, 'help')) return makeResult('UNKNOWN', permissionsHelp())
+  // The name of a check begins a call to test. The words before the first one are our own options.
   const starts: number[] = words.flatMap((word, at) => (Object.hasOwn(checks, word) ? at : []))
   const parsed = parseCommand(permissionsOptions, words.slice(0, starts[0]))
   if (!parsed.ok) return refuse(parsed.problem)
@@ -72,54 +73,69 @@ async function testHost(
   probes: Probes,
   deadline: RunningDeadline,
 ): Promise<Result> {
-  const lines = await readOwnNrpeLines(probes)
-  const { commands } = parseNrpeLines(lines)
-  const nrpeUser = await findNrpeUser(lines, probes, deadline)
+  const nrpeLines = await readOwnNrpeLines(probes)
+  const { commands } = parseNrpeLines(nrpeLines)
+  const nrpeUser = await findNrpeUser(nrpeLines, probes, deadline)
   const account = await chooseAccount(user, ssh ? setupUser : nrpeUser, probes, deadline)
   if (typeof account === 'string') return refuse(account)
   const names: string[] = Object.keys(checks)
-  const known: Calls = given.length > 0 || ssh ? given : await findCalls(commands, names, probes)
+  // With --ssh, the commands of NRPE do not count.
+  const knownCalls: Calls = given.length > 0 || ssh ? given : await findCalls(commands, names, probes)
   const calls: Calls =
-    known.length === 0 && (ssh || avoidsHelper) ? await findUsualCalls(names, probes) : known
+    knownCalls.length === 0 && (ssh || avoidsHelper) ? await findUsualCalls(names, probes) : knownCalls
   if (calls.length === 0) return refuse(noCalls)
+  // This call must find keepalived.conf itself. That fails as `malformed` if several keepaliveds run.
   const hasCallWithoutConfig = calls.some(words => words.join(' ') === 'check_lvs_director')
   const located = hasCallWithoutConfig ? await locateConfig({}, probes) : undefined
   if (located?.ok === false && located.kind === 'malformed') return refuse(`${located.text}: ${nameFile}`)
-  const localCalls = await Promise.all(calls.map(words => parseLocalAgentCall(words, checks)))
+  const parsedIfLocal = await Promise.all(calls.map(words => parseLocalAgentCall(words, checks)))
   const usedByLocalCalls: AccessRecord = emptyAccessRecord()
   const usedByOtherCalls: AccessRecord = emptyAccessRecord()
   await Promise.all(
     calls.map(async ([name = '', ...words], at) => {
       const check = await checks[name]?.()
       const surroundings = {
-        probes: recordProbes(probes, localCalls[at] ? usedByLocalCalls : usedByOtherCalls),
+        probes: recordProbes(probes, parsedIfLocal[at] ? usedByLocalCalls : usedByOtherCalls),
         colour: false,
       }
       return check && run(check, words, deadline.signal, surroundings)
     }),
   )
-  const local: AgentCall[] = localCalls.filter(call => call !== undefined)
-  const helperCalls: AgentCall[] = avoidsHelper ? [] : local
+  const localCalls: AgentCall[] = parsedIfLocal.filter(call => call !== undefined)
+  // With --no-door (`avoidsHelper`), the local calls get ACLs and rules for sudo instead of the privileged helper.
+  const helperCalls: AgentCall[] = avoidsHelper ? [] : localCalls
+  // `needs` are the risky options that the ssh keys and NRPE commands of the user have.
   const needs = avoidsHelper ? undefined : await findNeeds(account.name, checks, probes, deadline)
   const found = {
     unneeded: listUnneeded(helperCalls, needs, account),
     ...(await testHelper(helperCalls, needs, account, probes, deadline)),
+    // false means that a check has tried to run the program, and it is not installed.
     programs: neededPrograms.filter(program =>
       [usedByLocalCalls, usedByOtherCalls].some(({ programs }) => programs.get(program) === false),
     ),
     noLog: await lacksLog(usedByLocalCalls, probes, deadline),
-    processes: local.length > 0 && (await hidesProcesses(probes)),
-    allowedHosts: given.length === 0 && account.name === nrpeUser ? planAllowedHosts(lines) : undefined,
+    processes: localCalls.length > 0 && (await hidesProcesses(probes)),
+    // allowed_hosts only matters in a test of NRPE's own commands and user.
+    allowedHosts: given.length === 0 && account.name === nrpeUser ? planAllowedHosts(nrpeLines) : undefined,
   }
+  // Each `prepare…` gathers its facts as root, and returns a function that tests them as the user.
+  // Unseen files are only reported: the helper would read them, but is missing or refuses. Closed files get grant commands.
   const listUnseen = prepareAccessTest(
     found.helper || found.refusals.length > 0 ? usedByLocalCalls : emptyAccessRecord(),
   )
   const listClosed = prepareAccessTest(
     avoidsHelper ? keepFiles(usedByLocalCalls, usedByOtherCalls) : usedByOtherCalls,
   )
-  const testSudo = await prepareSudoTest(avoidsHelper ? local : [], found.programs, account, probes, deadline)
+  const testSudo = await prepareSudoTest(
+    avoidsHelper ? localCalls : [],
+    found.programs,
+    account,
+    probes,
+    deadline,
+  )
   const host: GrantHost = { ...(await describeHost(account, probes)), avoidsHelper }
   if (host.isRoot) becomeUser(account)
+  // Only test ping for calls that run with the rights of the user.
   const ping = await findRefusedPing(
     avoidsHelper && usedByLocalCalls.programs.has('ping') ? usedByLocalCalls : usedByOtherCalls,
     probes,
@@ -243,6 +259,7 @@ function listProblems(lacks: MissingAccess, name: string): AccessProblem[] {
   if (lacks.processes)
     add(`${name} cannot see the processes of other users`, withoutSource(factSources.processes))
   for (const program of lacks.programs) {
+    // A source says what the checks read with a program. That of ipvsadm has the id `ipvsadm -Sn`.
     const source = Object.entries<FactSource>(factSources).find(
       ([id]) => id === program || id === `${program} -Sn`,
     )

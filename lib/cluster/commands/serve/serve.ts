@@ -43,6 +43,7 @@ export async function runServe(
     // An error ends only this thread, and the main thread reports it.
     process.removeAllListeners('uncaughtException')
     serveThread(registry)
+    // The thread serves the main thread until that terminates it.
     return new Promise(() => undefined)
   }
   if (words[0] === '--heir') {
@@ -70,10 +71,15 @@ async function resume(path = findQuerySocket(), settings?: string): Promise<void
   await (settings === undefined ? endForgottenPause(path, openLog()) : resumeNagios(path, settings, guardMs))
 }
 
+/**
+ * Runs the resident process until a signal or an upgrade. The status socket comes first, because it also keeps a second process
+ * from using the same directory. A receiver waits by itself until its monitoring system is installed and runs.
+ */
 async function serve(options: ServeOptions, signal: AbortSignal, registry: CheckLoaders): Promise<Result> {
   if (signal.aborted) return ended
   const stopped = once(signal, 'abort').then(() => 'stopping')
   const [runner, log] = prepareProcess(options, registry)
+  // A small child process starts the programs of the checks, because a fork of this large one would cost more.
   delegateCommands(new Launcher([...selfCommand, 'serve', '--launcher'], log).run)
   const receivers: CheckReceiver[] = []
   const describe = () => describeWork(runner, receivers)

@@ -34,6 +34,7 @@ export function describeWork(
   ]
   const systems = receivers.flatMap(receiver => receiver.describe() ?? [])
   const actions = [fix('Use --nagios SOCKET or --icinga DIR')]
+  // These counts appear as advice, whose state is OK.
   const lost = [
     [counts.crowdedOut, 'waited too long for a turn'],
     [counts.broken, 'hung or crashed'],
@@ -115,5 +116,6 @@ export function reportToSystemd(describe: () => string): void {
   report()
   // Before version 246, systemd loses the message of a program that has already ended.
   setTimeout(report, 1_000)
+  // Report three times in each period of the watchdog.
   setInterval(report, Number(WATCHDOG_USEC ?? 60e6) / 1000 / 3)
 }

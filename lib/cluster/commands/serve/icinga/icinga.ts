@@ -46,10 +46,11 @@ export function serveIcinga(options: ServeOptions, runner: Runner, log: Log): Ch
   const { signal } = stopping
   const address = `127.0.0.1:${options.port}`
   const offers = join(options.folder, offerDirectory)
+  /** Why no checks arrive; undefined while the server works. */
   let problem: Failure | undefined = failure('missing', 'the server is starting')
   withdrawOffer(offers)
 
-  /** Listens until a day before the certificate expires. */
+  /** Listens and publishes the offer, until serve stops, or until a day before the certificate expires. */
   const work = async ({ key, cert, expires }: TlsIdentity) => {
     const isValid = () => Date.now() < expires - day
     if (!isValid()) throw new Error(`the certificate is only valid until ${new Date(expires).toISOString()}`)
@@ -58,6 +59,7 @@ export function serveIcinga(options: ServeOptions, runner: Runner, log: Log): Ch
     // Icinga never resumes a session.
     const settings = { key, cert, secureOptions: constants.SSL_OP_NO_TICKET, ...limits }
     const server = createServer(settings, answerIcinga(password, runner, log, counts))
+    // `turns.most` is --max-checks. Checks that wait for their turn keep a connection open too.
     server.maxConnections = 2 * runner.turns.most + 1_000
     await once(server.listen({ port: options.port, host: '127.0.0.1', backlog: 4_096 }), 'listening')
     const cancel = runAfterDeath(['rm', '-f', join(offers, password)])
@@ -92,6 +94,7 @@ export function serveIcinga(options: ServeOptions, runner: Runner, log: Log): Ch
     while (!signal.aborted) {
       const before = problem
       if (isInstalled()) problem = await tryToWork()
+      // The server has ended without a problem. Unless serve is stopping, it starts again at once, with a new certificate.
       if (problem === undefined && isInstalled()) continue
       if (problem && problem.text !== before?.text) log.event(`cannot work for Icinga 2: ${problem.text}`)
       await sleep(10_000, 0, { signal }).catch(() => undefined)
@@ -123,13 +126,14 @@ function makeOffer(directory: string, password: string): void {
   replaceDirectory(directory, fresh => writeFileSync(join(fresh, password), ''))
 }
 
+/** Replaces the directory of the offer with an empty one that everybody may list. */
 function withdrawOffer(directory: string): void {
   replaceDirectory(directory, fresh => chmodSync(fresh, 0o755))
 }
 
 /**
  * Returns a failure if Icinga runs as another user, which could not list the private directory of the offer.
- * The owner of DataDir is the user of Icinga.
+ * The owner of DataDir is the user of Icinga. If that directory is missing or belongs to root, the user is unknown, and passes.
  */
 function refuseOtherUser(dataDir: string): Failure | undefined {
   const owner: number = statSync(dataDir, { throwIfNoEntry: false })?.uid ?? 0

@@ -58,18 +58,19 @@ export function serveNagios(
 ): CheckReceiver {
   const jobs = new Jobs(runner, log)
   const stopping = new AbortController()
-  const rest = (ms: number, signal = stopping.signal) => sleep(ms, 0, { signal }).catch(() => undefined)
+  const wait = (ms: number, signal = stopping.signal) => sleep(ms, 0, { signal }).catch(() => undefined)
   let path: string | undefined
+  /** Why no checks arrive; undefined while the workers are registered. */
   let problem: string | undefined = 'not connected yet'
 
   /**
-   * Registers and runs jobs until the connection ends.
+   * Connects, registers and runs jobs, until a connection ends, the socket is replaced, or serve stops.
    * Each plugin gets its own connection, because Nagios would later use freed memory of a worker with several plugins.
    */
   const work = async (querySocket: string) => {
     const { signal } = stopping
-    const file = new FileChangeTracker()
-    file.stat(querySocket)
+    const socketFile = new FileChangeTracker()
+    socketFile.stat(querySocket)
     using cleanUp = new DisposableStack()
     const connections: NewConnection[] = []
     for (const plugin of runner.names) {
@@ -84,22 +85,22 @@ export function serveNagios(
     cleanUp.defer(
       runAfterDeath([...selfCommand, 'serve', '--heir', querySocket, `${connections.length}`], ...inherited),
     )
-    const links: WorkerConnection[] = []
+    const workers: WorkerConnection[] = []
     try {
-      const add = async (connection: NewConnection) => links.push(await register(connection, jobs.run))
+      const add = async (connection: NewConnection) => workers.push(await register(connection, jobs.run))
       for (const each of await Promise.allSettled(connections.map(add)))
         if (each.status === 'rejected') throw each.reason
       problem = undefined
       log.event(`working for Nagios at ${querySocket}`)
       void endForgottenPause(querySocket, log)
       const lost = new AbortController()
-      for (const link of links) void link.closed.then(() => lost.abort())
+      for (const worker of workers) void worker.closed.then(() => lost.abort())
       const over: AbortSignal = AbortSignal.any([signal, lost.signal])
       // A child of Naemon may keep our connections open after a reload, but the socket is a new file then.
-      while (file.areUnchanged() && !over.aborted) await rest(5_000, over)
+      while (socketFile.areUnchanged() && !over.aborted) await wait(5_000, over)
       problem = hasClosed
     } finally {
-      await disconnectFromNagios(links, querySocket, log)
+      await disconnectFromNagios(workers, querySocket, log)
     }
   }
   const keepWorking = async () => {
@@ -112,7 +113,8 @@ export function serveNagios(
         })
       }
       if (problem !== before && !stopping.signal.aborted) log.event(`waiting for ${path}: ${problem}`)
-      await rest(path === undefined ? 10_000 : 500)
+      // Without a path, neither Nagios nor Naemon is installed.
+      await wait(path === undefined ? 10_000 : 500)
     }
   }
   const ended = keepWorking()
@@ -168,56 +170,60 @@ export async function inheritJobs(
   const begun = sumBy(journals, ({ open }) => open.size)
   if (begun > 0) log.event(`lvs-checks serve has died: finishing ${count(begun, 'check')} that it had begun`)
   const { run } = new Jobs(runner, log)
-  const links = journals.map(
+  const workers = journals.map(
     journal => new WorkerConnection(new Socket({ fd: journal.descriptor - 1 }), journal, run),
   )
   // Wait for new jobs: only a gap before the next id reveals a job that the dead process has read, but not put in its journal.
   await sleep(1_100)
-  await disconnectFromNagios(links, path, log)
+  await disconnectFromNagios(workers, path, log)
 }
 
 /** A job that has run for so long is slow, so Nagios does not have to pause for it. */
 const quickMs = 300
 
 /**
- * Closes the connections without losing a job.
+ * Closes the connections without losing a job. `path` is the socket of the query handler.
  * Nagios would lose a job that it sends while a connection closes, so it is paused for a moment.
- * The pause begins when no slow job runs, and is repeated if the jobs do not end quickly.
+ * The pause begins when no slow job runs. If the jobs then do not end within `quickMs`, the pause ends, and the loop tries again.
  * After `shutdownGraceMs`, it begins anyway, and jobs that run longer than that are interrupted.
- * `path` is the socket of the query handler.
+ * Of a connection, `waitingMs` is the age of its oldest job, and `hasJobWithin` tests for a job that is younger than a time.
  */
 async function disconnectFromNagios(
-  links: readonly WorkerConnection[],
+  workers: readonly WorkerConnection[],
   path: string,
   log: Log,
 ): Promise<void> {
   const began: number = performance.now()
-  const close = () => Promise.all(links.map(link => link.close()))
-  // Naemon gives the open jobs to its own workers.
-  if (!links.some(link => link.isOpen) || (await queryNagios(path, 'command help'))?.includes('naemon')) {
+  const close = () => Promise.all(workers.map(worker => worker.close()))
+  // No pause is needed if Nagios has closed all connections, or for Naemon, which gives the open jobs to its own workers.
+  if (
+    !workers.some(worker => worker.isOpen) ||
+    (await queryNagios(path, 'command help'))?.includes('naemon')
+  ) {
     await close()
     return
   }
-  const hasNoJobFor = (ms: number) => () => links.every(link => link.waitingMs <= ms)
-  const allHadGraceTime = (): boolean => !links.some(link => link.hasJobWithin(shutdownGraceMs))
+  const hasNoJobFor = (ms: number) => () => workers.every(worker => worker.waitingMs <= ms)
+  const allHadGraceTime = (): boolean => !workers.some(worker => worker.hasJobWithin(shutdownGraceMs))
   for (;;) {
     const hasOnlyQuickJobs = await waitUntil(hasNoJobFor(quickMs), began + shutdownGraceMs)
     await using _ = await pauseNagios(path, began + confirmMs)
     // Slow checks may always overlap, as in an outage. To interrupt one during an alarm would send two notifications.
     if (!hasOnlyQuickJobs) await waitUntil(allHadGraceTime, performance.now() + shutdownGraceMs)
     else if (!(await waitUntil(hasNoJobFor(0), performance.now() + quickMs))) continue
-    for (const link of links) link.interrupt()
+    for (const worker of workers) worker.interrupt()
     await close()
     break
   }
   // `crossed` counts the jobs that have arrived after the close.
-  const lost = sumBy(links, link => link.crossed)
+  const lost = sumBy(workers, worker => worker.crossed)
   if (lost > 0)
     log.event(
       `Nagios has sent ${count(lost, 'check')} just as we left, and waits eleven minutes for the result`,
     )
 }
 
+/** Polls a condition, each time after the sockets were read. Returns false at `end`, on the clock of `performance.now()`. */
 async function waitUntil(isTrue: () => boolean, end: number): Promise<boolean> {
   while (performance.now() < end) {
     await sleep(5)
@@ -249,6 +255,7 @@ class Jobs {
   readonly #runner: Runner
   readonly #log: Log
   readonly #commands = new CommandLineCache<CommandLine>()
+  /** Caches the results of `#isOurs` for ten seconds. */
   readonly #programs = new Map<string, { readonly isOurs: boolean; readonly until: number }>()
 
   constructor(runner: Runner, log: Log) {
@@ -267,6 +274,7 @@ class Jobs {
         variables,
         signal,
       })
+      // Nagios expects the status of wait(2), which has the exit code in its second byte.
       return { waitStatus: exitCode << 8, stdout }
     }
     this.counts.inShell++

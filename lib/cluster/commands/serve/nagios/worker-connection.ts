@@ -8,7 +8,7 @@ import type { OpenJobs } from './open-jobs.ts'
 /** Runs a job. Never throws. */
 export type RunJob = (job: Job, signal: Signal) => Promise<JobResult>
 
-/** Nagios itself reads messages of at most 1 MB. */
+/** The connection is dropped if an unfinished message is longer. Nagios itself reads messages of at most 1 MB. */
 const maxMessageLength = 16_000_000
 
 const interrupted: JobResult = {
@@ -19,6 +19,8 @@ const interrupted: JobResult = {
 /**
  * One connection on which this process is registered as a worker of Nagios. Each job gets exactly one response:
  * Nagios would not check a service for eleven minutes if its job had none (docs/dev/adr/0015-one-process-for-all-checks.md).
+ * A job goes into the journal before it starts, and leaves it after its response is written. After a crash, another process
+ * builds a connection from the same socket and journal, and starts the open jobs again.
  */
 export class WorkerConnection {
   /** The number of jobs that arrived after `close`. */
@@ -33,6 +35,7 @@ export class WorkerConnection {
    * It is not a Map, whose old tables would keep finished jobs in memory until a full garbage collection.
    */
   readonly #running: Record<number, { readonly began: number; abandon(result: JobResult): void }> = {}
+  /** The start of a message whose end has not arrived yet. */
   #rest = ''
   #answers = { ids: [] as number[], text: '' }
 
@@ -52,6 +55,7 @@ export class WorkerConnection {
 
   /** How long the oldest job has been waiting for its result; 0 without jobs. */
   get waitingMs(): number {
+    // An object lists numeric keys in ascending order, and Nagios numbers its jobs.
     const [oldest] = Object.values(this.#running)
     return oldest === undefined ? 0 : Math.max(1, performance.now() - oldest.began)
   }
@@ -90,6 +94,7 @@ export class WorkerConnection {
         continue
       }
       // The ids are consecutive. A gap means jobs that a crashed process has read, but not written to the journal.
+      // They get UNKNOWN, at most 10,000 of them.
       for (let id = Math.max(this.#journal.nextId, job.id - 10_000); id < job.id; id++)
         this.#answer({ id, type: job.type }, interrupted, performance.now())
       this.#journal.add(job.id, message)
@@ -99,6 +104,9 @@ export class WorkerConnection {
     for (const job of jobs) this.#start(job)
   }
 
+  /**
+   * Queues a job. Its result, its timeout or an interruption answers it, whichever comes first. No `waitStatus` means a timeout.
+   */
   #start(job: Job): void {
     const { id } = job
     let began = performance.now()

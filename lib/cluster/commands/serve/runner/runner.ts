@@ -35,7 +35,8 @@ const minStallMs: number = 3_000
 /** Detects that the process has not run for seconds: its virtual machine was paused, or it has waited for a disk. */
 class StallDetector {
   #lastBeat: number = 0
-  #lastEnd: number = Number.NEGATIVE_INFINITY
+  /** When the last stall was noticed. */
+  #lastStall: number = Number.NEGATIVE_INFINITY
   #watched: number = 0
   /** The heartbeat timer. It stops while nothing is watched, because waking the process costs time. */
   #timer: NodeJS.Timeout | undefined
@@ -53,7 +54,7 @@ class StallDetector {
       const result: T = await work()
       // Test for a stall again: after one, the timers of the checks may fire before the heartbeat.
       this.#beat()
-      return [result, this.#lastEnd > began]
+      return [result, this.#lastStall > began]
     } finally {
       if (--this.#watched === 0) clearInterval(this.#timer)
     }
@@ -61,7 +62,7 @@ class StallDetector {
 
   #beat(): number {
     const now: number = performance.now()
-    if (now - this.#lastBeat > minStallMs) this.#lastEnd = now
+    if (now - this.#lastBeat > minStallMs) this.#lastStall = now
     this.#lastBeat = now
     return now
   }
@@ -99,7 +100,7 @@ export class Runner {
   readonly #registry: CheckLoaders
   readonly #log: Log
   readonly #calls = new CommandLineCache<Call>()
-  readonly #standstill = new StallDetector()
+  readonly #stalls = new StallDetector()
   readonly #probes = cacheFiles({ ...realProbes, match: (...asked) => this.#match(...asked) })
 
   constructor(registry: CheckLoaders, limits: Limits, startThread: StartThread, log: Log) {
@@ -123,7 +124,7 @@ export class Runner {
     return result
   }
 
-  /** Parses a request into a call, or returns the result that refuses it. */
+  /** Parses a request into a call, which it caches, or returns the result that refuses it. */
   async #read({ name, words, variables }: CheckRequest, key: string): Promise<Call | Result> {
     const load = Object.hasOwn(this.#registry, name) ? this.#registry[name] : undefined
     if (load === undefined) return unknownCheck(name, this.names)
@@ -137,14 +138,15 @@ export class Runner {
    * The check may have blamed the service for the lost time.
    */
   async #runFairly(call: Call, request: CheckRequest): Promise<Result> {
-    const [result, hasStalled] = await this.#standstill.watch(() => this.#runInTurn(call, request))
+    const [result, hasStalled] = await this.#stalls.watch(() => this.#runInTurn(call, request))
     if (result.exitCode === 0 || request.signal.aborted || !hasStalled) return result
     this.#log.seldom('this process has stood still for seconds: checks that failed meanwhile run again')
     return this.#runInTurn(call, request)
   }
 
   /**
-   * Waits for a free slot, then runs the check. The time in the queue counts for -t, unless it is shorter than `graceMs`.
+   * Waits for a free slot of its semaphore, then runs the check, which gives the slot back. An urgent check goes first.
+   * The time in the queue counts for -t, unless it is shorter than `graceMs` (half a second).
    * If the check runs out of time because of that, the service is not to blame: the result is UNKNOWN.
    * Lost time is time in which this thread wanted to run, but could not. From `starvedMs` on, the host counts as overloaded.
    */
@@ -167,9 +169,10 @@ export class Runner {
     if (hasTurn && waited < graceMs) return start(request.signal, ms)
     if (hasTurn) {
       const left = Math.max(0, Math.round(ms - waited))
-      const late = AbortableSignal.within(left, request.signal)
-      const result = await start(late, left)
-      if (!late.aborted || request.signal.aborted) return result
+      const shortened = AbortableSignal.within(left, request.signal)
+      const result = await start(shortened, left)
+      // The queue is only to blame if the shortened time has ended the check, and not the caller with its own signal.
+      if (!shortened.aborted || request.signal.aborted) return result
     }
     this.counts.crowdedOut++
     const end: string = hasTurn ? `did not finish within ${call.values.timeout} s` : 'did not start'
@@ -189,6 +192,10 @@ export class Runner {
     return result
   }
 
+  /**
+   * Runs a check in a thread. It should end by itself after `ms`; shortly after that, its thread is terminated.
+   * A timeout or a lack of memory makes the result UNKNOWN. Any other error is reported as a bug.
+   */
   async #runInThread(
     call: Call,
     { name, words, variables }: CheckRequest,

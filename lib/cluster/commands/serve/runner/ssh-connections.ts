@@ -32,8 +32,9 @@ interface Connection {
   /** True while a call uses it. sshd may allow only one session, and would log each further one as an error. */
   isBusy: boolean
   readonly expiry: NodeJS.Timeout
-  /** False if the ssh configuration rules out a persistent connection, or if the login is too slow for one. */
+  /** undefined before the first call. False if the ssh configuration rules out keeping it, or if the login is too slow. */
   mayKeep?: boolean
+  /** The remote command that stays for further calls. */
   session?: SshSession
 }
 
@@ -42,6 +43,7 @@ const lifeMs: number = 15 * 60_000
 /** Each connection is a process of about 1 MB. */
 const maxConnections: number = 256
 const closingSeconds: number = 3
+/** The errors with which ssh reports that it cannot create its control socket. */
 const socketFailure: RegExp = /^(?:unix_listener:|muxserver_listen:|ControlPath too long)/m
 /** The error of a login that ssh has aborted. OpenSSH 9.2 prints nothing with LogLevel ERROR. */
 const loginTimeout: RegExp = /^(?:$|Connection to \S+ port \d+ timed out)/
@@ -55,6 +57,7 @@ const settings: readonly string[] = [
   'ServerAliveCountMax=4',
 ]
 
+/** Runs ssh for the checks, with at most one master connection for each login. */
 export class SshConnections {
   readonly #log: Log
   readonly #lifeMs: number
@@ -90,31 +93,34 @@ export class SshConnections {
 
   /**
    * Runs ssh. Calls whose arguments differ only in the last one, the remote command, share a connection.
-   * With `mayStay`, the remote command may keep running for the next call too.
+   * With `mayStay`, the remote command may keep running for the next call too. A call logs in by itself if it gets no connection,
+   * or if that is busy. If ssh cannot create its socket, all connections end for good, and the call is repeated without one.
    */
   async run(argv: readonly string[], mayStay: boolean, deadline: Deadline): Promise<CommandOutcome> {
     const login: string = argv.slice(0, -1).join('\0')
     const connection: Connection | undefined = this.#kept.get(login) ?? this.#add(login)
     if (connection === undefined || connection.isBusy) return runCommand('ssh', argv, deadline)
     connection.isBusy = true
-    const isLogin: boolean = connection.mayKeep === undefined
+    const isFirstCall: boolean = connection.mayKeep === undefined
     connection.mayKeep ??= await allowsPersistentConnection(argv, deadline)
     // This connection stays marked as busy, so each call logs in by itself until it expires.
     if (!connection.mayKeep) return runCommand('ssh', argv, deadline)
     const options: string[] = settings.flatMap(setting => ['-o', setting])
     const words: string[] = [...this.#locate(connection.socket), ...options, ...argv]
-    const run: CommandOutcome = await (mayStay
+    const outcome: CommandOutcome = await (mayStay
       ? runInSession(connection, words, deadline)
       : runCommand('ssh', words, deadline))
     connection.isBusy = false
-    const hasFailed: boolean = !run.ok || run.value.exitCode === 255
+    // `ok` is false if ssh has not started or has timed out. It exits with 255 after an error of its own.
+    const hasFailed: boolean = !outcome.ok || outcome.value.exitCode === 255
     // The connection may have expired during its login.
     if (this.#kept.get(login) !== connection) void this.#stopMaster(connection.socket)
     // ServerAlive* has aborted a slow login, and sshd may block a client for that. So log in without them until the expiry.
-    else if (hasFailed && isLogin && run.ok && loginTimeout.test(run.value.stderr)) connection.mayKeep = false
+    else if (hasFailed && isFirstCall && outcome.ok && loginTimeout.test(outcome.value.stderr))
+      connection.mayKeep = false
     // A connection may hang although its host responds.
     else if (hasFailed) void this.#end(login)
-    if (!hasFailed || !run.ok || !socketFailure.test(run.value.stderr)) return run
+    if (!hasFailed || !outcome.ok || !socketFailure.test(outcome.value.stderr)) return outcome
     this.#log.event(`ssh cannot use a socket in ${this.#folder}: each check logs in`)
     void this.close()
     return runCommand('ssh', argv, deadline)
@@ -164,6 +170,7 @@ async function runInSession(
   argv: readonly string[],
   deadline: Deadline,
 ): Promise<CommandOutcome> {
+  // Start a session if there is none, or if it has ended.
   if (connection.session?.hasEnded !== false) {
     const program = locateProgram('ssh')
     if (!program.ok) return program
@@ -244,6 +251,7 @@ export class SshSession {
     this.#child.stdin.end()
   }
 
+  /** Collects output, and settles the call when it ends with a zero byte and an exit code from 0 to 3. */
   #read(part: Buffer, { stdout }: PendingSshCall): void {
     stdout.add(part)
     const [mark, digit = 0] = stdout.bytes.subarray(-2)

@@ -30,8 +30,10 @@ export class ThreadTimeoutError extends Error {}
 
 /** A pool of worker threads, which start on demand. Each does one job at a time, so that terminating it affects nothing else. */
 export class ThreadPool {
+  /** One slot for each thread that may work at a time. */
   readonly turns: Semaphore
   readonly #start: StartThread
+  /** The functions that a thread may call on the main thread. */
   readonly #offer: MainThreadFunctions
   readonly #idle = new Set<Thread>()
 
@@ -53,6 +55,7 @@ export class ThreadPool {
     let thread: Thread | undefined
     const timer = setTimeout(() => thread?.channel.close(new ThreadTimeoutError()), ms)
     try {
+      // Take the thread that has worked last, so that the others can expire.
       thread = [...this.#idle].at(-1) ?? this.#add()
       this.#idle.delete(thread)
       clearTimeout(thread.idleTimer)
