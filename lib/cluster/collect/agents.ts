@@ -63,51 +63,55 @@ interface Reply extends AgentResults {
 }
 
 /**
- * Queries a director or a real server. One request usually brings its results, its description and its local services.
- * An agent whose response would be too long only sends its results. The rest then takes further requests.
- * @param turn a repeated query has another number, so that it does not reuse the first response
+ * Queries a director or a real server. One request usually brings its results (`reports`), its state (`view`), its description
+ * and its local services. An agent whose response would be too long only sends its results. The rest takes further requests.
+ * The description is not returned: it goes to the survey, which waits for it. Without a response, there is no `view`.
+ * @param attempt a repeated query has another number, so that it does not reuse the first response
  */
-export async function askHost(agent: Agent, turn: number, context: AgentContext): Promise<AgentResults> {
+export async function askHost(agent: Agent, attempt: number, context: AgentContext): Promise<AgentResults> {
   const { name, address, calls, localCall } = agent
   const isSsh = context.site.transport === 'ssh'
-  // The survey waits for the description of a director. `isAskedApart`: its last response had no room for all parts.
+  // The entry of a director in the survey. `isAskedApart`: its last response had no room for all parts.
   const director = context.survey?.find(agent)
-  const replied: Promise<Reply> = context.once([name, address, isSsh && calls, turn], async () => {
+  // NRPE takes no arguments, so only with ssh are the calls a part of the keys for `once`.
+  const replied: Promise<Reply> = context.once([name, address, isSsh && calls, attempt], async () => {
     const reply = await askAgent(agent, context)
     const { describe, services, outputs } = reply.more
     context.onOutputs?.(address, outputs)
+    // Save for the next run whether this response lacks a part.
     if (reply.view !== undefined) await director?.note(!describe || (localCall !== undefined && !services))
     director?.deliver(describe, reply.failure)
     return reply
   })
-  const local =
+  const localResults =
     localCall &&
-    context.once([name, address, 'services', isSsh && localCall, turn], async () => {
+    context.once([name, address, 'services', isSsh && localCall, attempt], async () => {
       const reply = director?.isAskedApart ? undefined : await replied
       if (reply?.failure !== undefined) return undefined
+      // The reply may be reused from an earlier plan, which had another check for the local services.
       const isSameCall = !isSsh || `${reply?.localCall}` === `${localCall}`
       return askAboutServices(agent, localCall, isSameCall ? reply?.more.services : undefined, context)
     })
   // Nobody awaits this promise if the agent does not respond.
-  local?.catch(() => undefined)
+  localResults?.catch(() => undefined)
   const { reports, view, collectionError } = await replied
-  const { reports: own = [], ...services } = (view && (await local)) ?? {}
-  return { reports: [...reports, ...own], view: view && { ...view, ...services }, collectionError }
+  const { reports: localReports = [], ...services } = (view && (await localResults)) ?? {}
+  return { reports: [...reports, ...localReports], view: view && { ...view, ...services }, collectionError }
 }
 
 /** Sends one request to an agent. If that fails, the reply has a collection error instead of results. */
 export async function askAgent(agent: Agent, context: AgentContext): Promise<Reply> {
   const { name: host, description, localCall } = agent
   const { deadline, options } = context
-  const asked = deadline.today()
+  const sentAt = deadline.today()
   const since = agent.kind === 'director' ? findSince(options, context) : undefined
   // `description` is the call that names the keepalived to describe. An empty one stands for the default.
-  const added = [description?.length === 0 ? ['check_lvs_director'] : description, localCall]
+  const extraCalls = [description?.length === 0 ? ['check_lvs_director'] : description, localCall]
   const request: AgentRequest = {
     command: since === undefined ? agentCommands.status : agentCommands.history,
     words: seconds => [
       ...agentWords(agent.calls, seconds, since),
-      ...added.flatMap(call => (call ? ['--with', quoteWords(call)] : [])),
+      ...extraCalls.flatMap(call => (call ? ['--with', quoteWords(call)] : [])),
     ],
   }
   const read = (output: string) => {
@@ -119,18 +123,19 @@ export async function askAgent(agent: Agent, context: AgentContext): Promise<Rep
     (await Promise.race([running, giveUpIfSilent(running, agent, context)])) ??
     failure('timeout', 'no answer in time')
   const time = deadline.today()
-  // If NRPE lacks the command for the log, ask again without the log: the HTML page still needs the other results.
+  // The HTML page (`isForPage`) adds the log without --since. `malformed` is any output but a response, as when NRPE lacks the
+  // command for the log. Ask again without the log: the page still needs the other results.
   if (!run.ok && run.kind === 'malformed' && since !== undefined && options.since === undefined)
     if (secondsLeft(deadline) > connectSeconds) return askAgent(agent, { ...context, isForPage: false })
-  if (!run.ok) return noteSilence(host, run, context)
+  if (!run.ok) return toSilentReply(host, run, context)
   const { problem, began, ended, reports, view, more } = run.value
   if (problem !== undefined || reports.length === 0) {
     const { text = 'its answer contains no check', actions } = problem ?? {}
-    return noteSilence(host, failure('missing', text, actions), context)
+    return toSilentReply(host, failure('missing', text, actions), context)
   }
   // Estimate the offset of the agent's clock as NTP does: the agent has run somewhere between `asked` and `time`.
-  const ahead = (began + ended - asked - time) / 2
-  const error = Math.max(0, time - asked - (ended - began)) / 2
+  const ahead = (began + ended - sentAt - time) / 2
+  const error = Math.max(0, time - sentAt - (ended - began)) / 2
   return {
     reports: reports.map(report => ({ ...report, host, time })),
     view: {
@@ -156,8 +161,8 @@ async function askAboutServices(
   context: AgentContext,
 ): Promise<Pick<AgentResults, 'reports'> & Pick<HostView, 'services' | 'programs' | 'whyNoServices'>> {
   const request = { command: agentCommands.services, words: (seconds: number) => agentWords([call], seconds) }
-  const known = sent && readAnswer(sent)
-  const run = known ? success(known) : await callAgent(director, request, readAnswer, context)
+  const parsed = sent && readAnswer(sent)
+  const run = parsed ? success(parsed) : await callAgent(director, request, readAnswer, context)
   if (!run.ok) return { reports: [], whyNoServices: run.text }
   const { reports, view, problem } = run.value
   const time = context.deadline.today()
@@ -182,8 +187,9 @@ const connectSeconds = 3.1
 const silentMs = { director: 10_000, other: 6_000 }
 
 /**
- * Waits for the response of an agent, but returns undefined early if its host seems down.
- * Such a host must not use up the time of the whole run.
+ * Waits for the response of an agent, but returns undefined early if its host seems down: it must not use up the whole run.
+ * A host seems down if its host check gets no response, and its NRPE port is silent too.
+ * If the port shows nothing, as with ssh, the agent gets `silentMs`, plus the time that its login may wait for a jump host.
  */
 async function giveUpIfSilent<Answer>(
   running: Promise<Outcome<Answer>>,
@@ -194,13 +200,13 @@ async function giveUpIfSilent<Answer>(
   const until = deadline.elapsed() + (agent.kind === 'director' ? silentMs.director : silentMs.other)
   const isUp = Promise.race([running.then(() => true), agent.isSilent.then(isSilent => !isSilent)])
   if (await waitAtMost(pingMs, isUp)) return running
-  const queued: number = estimateQueue()
-  const port = probeNrpePort(agent, context)
+  const queuedMs: number = estimateQueue()
+  const portState = probeNrpePort(agent, context)
   if (!(await agent.isSilent)) return running
-  if ((await port) === 'silent') return undefined
+  if ((await portState) === 'silent') return undefined
   // The host is up. A broken network may slow down its checks, and only they show the cause.
-  if ((await port) === 'answers') return running
-  return waitAtMost(Math.max(0, until + queued - deadline.elapsed()), running)
+  if ((await portState) === 'answers') return running
+  return waitAtMost(Math.max(0, until + queuedMs - deadline.elapsed()), running)
 }
 
 /**
@@ -215,12 +221,13 @@ export async function probeNrpePort(
   const port: number = findOwnPort(name, site) ?? site.nrpe.port
   const request = buildNrpeVersionRequest({ host: address, port, family: chosenFamily(options) })
   const reply = await probes.tcp(request, withinSeconds(connectSeconds, deadline))
+  // Only a connection that never opens is `silent`. One that opens but gets no data proves nothing.
   if (reply.ok) return reply.value.ended === 'silent' ? undefined : 'answers'
   if (reply.kind === 'refused') return 'answers'
   return reply.kind === 'timeout' && reply.connection === undefined ? 'silent' : undefined
 }
 
-function noteSilence(host: string, failure: Failure, { site }: AgentContext): Reply {
+function toSilentReply(host: string, failure: Failure, { site }: AgentContext): Reply {
   const { text: reason, hint: actions } = failure
   const collectionError: CollectionError = {
     kind: 'silent agent',

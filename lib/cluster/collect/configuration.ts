@@ -37,7 +37,9 @@ import type { AgentContext, AskedCluster } from './agents.ts'
 
 /**
  * Compares the descriptions of the directors with each other, with their copies, and with the site file.
+ * Differences between directors become reports. All else is a fault of the monitoring itself: a collection error.
  * Only a director that has confirmed its configuration in this run (`isCurrent`) is compared.
+ * @param silentPeers unicast peers of the only named director that have sent no description
  */
 export async function checkConfiguration(
   { directors, plan, asking: context }: AskedCluster,
@@ -56,18 +58,21 @@ export async function checkConfiguration(
     time: deadline.today(),
   }))
   // If a director is unknown, what only that director has would seem to be gone.
-  const isKnown = directors.every(director => director.description) || hasOnlyCopies(directors)
+  const areAllKnown = directors.every(director => director.description) || hasOnlyCopies(directors)
   const collectionErrors: (CollectionError | undefined)[] = [
     ...directors.map(director => findUndescribed(director, context)),
     ...silentPeers.map(peer => describePeer(peer, directors[0]?.name ?? '')),
     findIgnoredFile(current),
     await findOutdatedCopies(current, context),
-    isKnown ? findMismatch(plan) : undefined,
+    areAllKnown ? findMismatch(plan) : undefined,
     options.site === undefined ? undefined : findUnmonitored(directors, site),
   ]
   return { reports, collectionErrors: collectionErrors.filter(error => error !== undefined) }
 }
 
+/**
+ * Reports a director that has sent no description. `silence` is the reason; an output that is no description means an old agent.
+ */
 function findUndescribed(
   { name: host, silence }: ConfiguredDirector,
   { site }: AgentContext,
@@ -80,6 +85,7 @@ function describePeer({ given: { address = '' }, silence }: DirectorSource, host
   return { kind: 'silent peer', host, peer: address, reason: silence?.text ?? '', actions: silence?.hint }
 }
 
+/** Reports the copies of keepalived.conf on the monitoring host that differ from the description of their director. */
 async function findOutdatedCopies(
   directors: readonly ConfiguredDirector[],
   { probes, deadline, site }: AgentContext,
@@ -107,7 +113,7 @@ function findIgnoredFile(directors: readonly ConfiguredDirector[]): CollectionEr
 
 /**
  * Reports a mismatch between the site file and the directors.
- * A lost VIP or service comes first: clients may need it, so it is more than a mistake in the site file.
+ * `lost` lists the services and VIPs of the site file that no director has. They come first, because clients may need them.
  */
 function findMismatch({ mismatches }: ClusterPlan): CollectionError | undefined {
   const lost = mismatches.flatMap(mismatch => mismatch.lost ?? [])
@@ -115,8 +121,10 @@ function findMismatch({ mismatches }: ClusterPlan): CollectionError | undefined 
     const vips = uniq(lost.map(({ host }) => host))
     const entries = [
       ...lost.flatMap(each => (each.port === undefined ? [] : formatSiteKey(each))),
+      // A VIP only gets an entry of its own if none of its services has one.
       ...vips.filter(vip => lost.every(({ host, port }) => host !== vip || port === undefined)),
     ]
+    // `mayFloat`: a script may move the address. The hint says how to declare that.
     const actions = mismatches.find(({ mayFloat }) => mayFloat)?.refusal.hint
     return { kind: 'lost entries', entries, vips, actions }
   }
@@ -125,29 +133,31 @@ function findMismatch({ mismatches }: ClusterPlan): CollectionError | undefined 
 }
 
 /**
- * Reports the ports that the directors serve on a VIP, although the site file lacks them.
- * Somebody may have added a port on only one director.
+ * Reports the ports that programs on the directors serve on a VIP, although the site file lacks them.
+ * Somebody may have added a port on only one director, so the result names the directors with and without the first such port.
+ * A key is an endpoint such as `192.0.2.10:80`. Those of the site file and of virtual servers count as monitored.
  */
 function findUnmonitored(directors: readonly ConfiguredDirector[], site: Site): CollectionError | undefined {
+  // A description with an `age` is from an earlier run, so its sockets may be outdated.
   const current: ConfiguredDirector[] = directors.filter(
     ({ isCurrent, description, age }) => isCurrent && description && age === undefined,
   )
-  const balanced: ReadonlySet<string> = new Set(listVirtualServices(directors).map(({ key }) => key))
-  const named: ReadonlySet<string> = new Set([...Object.keys(site.services), ...balanced])
-  const ports = new Set([...named].map(key => parseEndpoint(key)?.port))
-  const all = current.flatMap(({ description }) => description?.listening ?? [])
-  // The firewall may redirect a monitored port without a socket to any other port.
+  const ipvsKeys: ReadonlySet<string> = new Set(listVirtualServices(directors).map(({ key }) => key))
+  const monitoredKeys: ReadonlySet<string> = new Set([...Object.keys(site.services), ...ipvsKeys])
+  const monitoredPorts = new Set([...monitoredKeys].map(key => parseEndpoint(key)?.port))
+  const sockets = current.flatMap(({ description }) => description?.listening ?? [])
+  // The firewall may redirect a monitored port that has neither a virtual server nor a socket. Any open port may be its target.
   const mayBeRedirected: boolean = Object.entries(site.services).some(([key, service]) => {
-    const port = balanced.has(key) || service?.check === 'none' ? undefined : parseEndpoint(key)?.port
-    return port !== undefined && all.every(each => each.port !== port)
+    const port = ipvsKeys.has(key) || service?.check === 'none' ? undefined : parseEndpoint(key)?.port
+    return port !== undefined && sockets.every(each => each.port !== port)
   })
   if (mayBeRedirected) return undefined
   // A proxy that listens on all addresses need not be meant for each VIP, so it is enough that any VIP has its port monitored.
   const isBound = (key: string): boolean =>
-    all.some(({ address, port }) => `${address}:${port}` === key.replace(/[[\]]/g, ''))
-  const isNamed = (key: string): boolean =>
-    named.has(key) || (!isBound(key) && ports.has(parseEndpoint(key)?.port))
-  // A port at which the proxy has no website at all serves no clients.
+    sockets.some(({ address, port }) => `${address}:${port}` === key.replace(/[[\]]/g, ''))
+  const isMonitored = (key: string): boolean =>
+    monitoredKeys.has(key) || (!isBound(key) && monitoredPorts.has(parseEndpoint(key)?.port))
+  // An entry of `withoutDefault` without `name` and `path` is a port at which the proxy has no website. It serves no clients.
   const forStatistics = new Set(
     current
       .flatMap(({ description }) => description?.withoutDefault ?? [])
@@ -158,7 +168,7 @@ function findUnmonitored(directors: readonly ConfiguredDirector[], site: Site): 
   const served: string[] = listBoundPorts(current)
     .flat()
     .filter(key => !forStatistics.has(key))
-  const [first, ...others] = new Set(served.filter(key => !isNamed(key)))
+  const [first, ...others] = new Set(served.filter(key => !isMonitored(key)))
   if (first === undefined) return undefined
   const { host: vip, port } = parseEndpoint(first) ?? {}
   const listHosts = (test: (open: ReadonlySet<number | undefined>) => boolean): string[] =>
@@ -166,8 +176,8 @@ function findUnmonitored(directors: readonly ConfiguredDirector[], site: Site): 
       const mayHold: boolean = model.instances.some(({ vips }) => vips.some(({ address }) => address === vip))
       return mayHold && test(new Set(description?.listening.map(each => each.port))) ? name : []
     })
-  // A standby without any of the ports may start its proxy at the failover.
-  const lacking: string[] = listHosts(open => !open.has(port) && !open.isDisjointFrom(ports))
+  // Only a director with another monitored port lacks this one. A standby without any may start its proxy at the failover.
+  const lacking: string[] = listHosts(open => !open.has(port) && !open.isDisjointFrom(monitoredPorts))
   const serving: string[] = listHosts(open => open.has(port))
   if (serving.length === 0) return undefined
   return { kind: 'unmonitored ports', ports: [first, ...others], serving, lacking }
@@ -187,8 +197,8 @@ interface Comparison {
 const maxDifferences = 300
 
 /**
- * Compares each director with each other one. The one that differs from most others comes first.
- * @param unconfirmed the models of further directors, which are not known to be current
+ * Compares each director with each other one. In each pair, `host` is the one that differs from more directors.
+ * @param unconfirmed the models of further directors, which are not known to be current. They only count as partners of instances
  */
 export function compareDirectors(
   directors: readonly ComparedDirector[],
@@ -211,9 +221,11 @@ export function compareDirectors(
       own: director.description?.addresses ?? director.addresses,
       peer: peer.description?.addresses ?? peer.addresses,
     }
+    // Drop mere advice (state OK). `pair-instance` means that only one of the two has an instance: a third may be its partner.
     return compareModels(director.model, peer.model, addresses).filter(
       ({ rule, mark }) =>
-        stateOf(rule) !== 'OK' && !(rule === 'pair-instance' && isCovered(findBlock(mark)?.instance, others)),
+        stateOf(rule) !== 'OK' &&
+        !(rule === 'pair-instance' && hasPartner(findBlock(mark)?.instance, others)),
     )
   }
   const pairs = directors.flatMap((director, at) =>
@@ -225,7 +237,7 @@ export function compareDirectors(
   return pairs.map(pair => {
     const isSwapped = countDifferingPeers(pair.own) < countDifferingPeers(pair.peer)
     const [own, peer] = isSwapped ? [pair.peer, pair.own] : [pair.own, pair.peer]
-    const adviseReload = findReload(own, peer)
+    const adviseReload = makeReloadAdviser(own, peer)
     const findings = (isSwapped ? compare(own, peer) : pair.differences)
       .toSorted(orderBy(({ rule }) => severity(stateOf(rule))))
       .slice(0, maxDifferences)
@@ -235,8 +247,8 @@ export function compareDirectors(
   })
 }
 
-/** True if another director has this instance. An instance that one director lacks may have its partner on a third one. */
-function isCovered(instance: DescribedInstance | undefined, others: readonly DescribedModel[]): boolean {
+/** True if one of the other models has an instance with the same virtual_router_id and address family. */
+function hasPartner(instance: DescribedInstance | undefined, others: readonly DescribedModel[]): boolean {
   if (instance === undefined) return false
   return others
     .flatMap(({ instances }) => instances)
@@ -250,20 +262,23 @@ function isCovered(instance: DescribedInstance | undefined, others: readonly Des
  * Returns a function that gives the hint for a difference that a reload would end.
  * `next` is the model of the files on disk, if keepalived has not loaded them. These may agree already.
  */
-function findReload(
+function makeReloadAdviser(
   director: ComparedDirector,
   peer: ComparedDirector,
 ): (difference: PeerDifference) => Hint | undefined {
-  const waiting = [director, peer].flatMap(({ name, next, description }) =>
+  const notReloaded = [director, peer].flatMap(({ name, next, description }) =>
     next === undefined ? [] : { host: name, manager: description?.manager },
   )
-  if (waiting.length === 0) return () => undefined
+  if (notReloaded.length === 0) return () => undefined
   const keyOf = ({ rule, values }: PeerDifference) => JSON.stringify([rule, values])
-  const lasting = new Set(compareModels(director.next ?? director.model, peer.next ?? peer.model).map(keyOf))
-  const hint = fitToDirectors(waiting, names => fix(`Load the changed file on ${names}`, daemon.reload))
-  return difference => (lasting.has(keyOf(difference)) ? undefined : hint)
+  const afterReload = new Set(
+    compareModels(director.next ?? director.model, peer.next ?? peer.model).map(keyOf),
+  )
+  const hint = fitToDirectors(notReloaded, names => fix(`Load the changed file on ${names}`, daemon.reload))
+  return difference => (afterReload.has(keyOf(difference)) ? undefined : hint)
 }
 
+/** Returns the fixes of a difference, with the names of the directors in place of the placeholders `host` and `peer`. */
 function nameFixes({ fixes }: PeerDifference, director: ComparedDirector, peer: ComparedDirector): Hint {
   const names: Readonly<Record<string, string>> = { host: director.name, peer: peer.name }
   return fixes.map(phrase => elsewhere(fix(formatPhrase(phrase, ({ of, text }) => names[of] ?? text))))
@@ -278,6 +293,7 @@ function reportDifference(
   hint: Hint,
   findBlock: FindBlock,
 ): CheckFinding {
+  // The blocks around these lines show which instances, VIPs and services the difference concerns.
   const marks = affected ?? [mark ?? [], related.map(each => each.mark)].flat()
   const host = findBlock(mark)?.host
   const about = aboutAll(marks.map(mark => findBlock(mark)?.findAbout()))

@@ -1,4 +1,8 @@
-/** Turns the error output of check_nrpe or ssh into a reason why an agent gives no response, with a hint on what to do. */
+/**
+ * Turns the error output of check_nrpe or ssh into a reason why an agent gives no response, with a hint on what to do.
+ * In the texts, "it" and "there" mean the host of the agent. `elsewhere` marks an action that is not for that host.
+ * Each function tests its patterns in order, and the first match wins.
+ */
 
 import { namesOf, undefinedIfEmpty } from '@lvs/host/data'
 import { type Action, elsewhere, fix, type Hint, inspect, orElse } from '@lvs/host/findings'
@@ -13,7 +17,10 @@ import { sshService } from '#wire/ssh-call.ts'
 import { type Jump, locateFailure } from './jump-host.ts'
 import { isDropped, type SshLogin } from './ssh.ts'
 
-/** The details of an ssh call that the hints need. `isSetUp`: it uses the keys of `lvs-checks ssh-setup`. */
+/**
+ * The details of an ssh call that the hints need.
+ * `isSetUp`: it uses the keys of `lvs-checks ssh-setup`. `unreadKey`: the path of its key, if this user cannot read that.
+ */
 interface SshCall extends Omit<SshLogin, 'settings' | 'keeps'> {
   readonly address: string
   readonly family: DistributionFamily | undefined
@@ -25,13 +32,14 @@ const nrpePort: number = emptySite.nrpe.port
 const install: Action = fix('Install the current package nagios-plugins-lvs there')
 const upgrade: Action = fix('Upgrade this host: install the current package nagios-plugins-lvs there')
 const notInstalled: Failure = explain('it cannot run check_lvs_cluster', install)
-const starved: Failure = explain(overload.text, ...overload.hint)
+const noCpuTime: Failure = explain(overload.text, ...overload.hint)
 export const unresolved: Failure = explain('its name has no address', fix('Add its address to the site file'))
 /** Lines that a verbose second try of ssh prints although nothing is wrong. */
 const verboseLines = /^(?:Authenticated to|Transferred:|Bytes per second:) .*\n/gm
 const dropReasons = 'MaxStartups (too many logins) or a penalty (after refused logins)'
 const loginRefusal = /Permission denied \(|Too many authentication failures/
 
+/** Builds a failure of the kind `malformed`, whatever the reason is: the program has run, but has printed no valid response. */
 function explain(text: string, ...hint: Hint): Failure {
   return failure('malformed', text, undefinedIfEmpty(hint))
 }
@@ -48,8 +56,9 @@ export function explainNrpe(
   port: number,
 ): Failure {
   const output = `${stderr.slice(0, 2_000)}\n${stdout.slice(0, 2_000)}`.trim()
+  // A damaged response may contain any of the messages below.
   if (output.startsWith('{')) return explainOutput(output)
-  if (isStarved(stdout)) return starved
+  if (isStarved(stdout)) return noCpuTime
   if (/Connection refused/.test(output)) {
     const restart = formatForDistribution(family, ({ nrpe }) => `systemctl restart ${nrpe.unit}`)
     return explain(
@@ -94,11 +103,13 @@ export function explainSsh({ exitCode, stdout, stderr }: CommandResult, attempt:
     const end: string = message.slice(-4_000)
     return jump === undefined ? explainConnection(end, attempt) : explainJump(end, jump, attempt)
   }
-  if (isStarved(stdout)) return starved
+  if (isStarved(stdout)) return noCpuTime
   if (exitCode === 126 || exitCode === 127) return notInstalled
   const last: string = lastLine(stdout) || lastLine(stderr)
+  // `lvs-checks ssh-command`, the forced command of the restricted key, has refused the call.
   const [, refusal] = last.split(`${sshService} UNKNOWN - `)
   if (refusal !== undefined) return explain(shorten(refusal, 200), repeatSetup(attempt))
+  // The shell nologin prints this sentence, and /bin/false exits with 1 and prints nothing. `{` begins a damaged response.
   if (/^(?!\{).*account is currently not available/s.test(last) || (last === '' && exitCode === 1))
     return explain(
       'its user has no shell',
@@ -121,6 +132,7 @@ function explainOutput(output: string): Failure {
       'its answer is invalid or cut off',
       fix('Use the same version of this package on all hosts'),
     )
+  // Only the one-line UNKNOWN of our own checks is quoted as it is. Any other output may contain secrets.
   const isOfAgent: boolean = /^(?:LVS|VIP|IPVS|KEEPALIVED)[A-Z -]* UNKNOWN - [^\n]*$/.test(output)
   const text = `it answers ${isOfAgent ? quote(output, 160) : redactToolMessage(output)}`
   return /unknown option/.test(output) ? explain(text, upgrade) : explain(text)
@@ -156,6 +168,7 @@ function explainConnection(message: string, attempt: SshCall): Failure {
   if (/No route to host|Network is unreachable/.test(message)) return explain('no route to host')
   if (/timed out/.test(message)) return explain(describeSilence(attempt))
   if (/resolve hostname/.test(message)) return unresolved
+  // An unknown message is quoted. An empty one counts as a closed connection.
   if (!/Connection (?:closed|reset)|closed by remote host/.test(message) && message.trim() !== '')
     return explain(
       `ssh reports ${redactToolMessage(lastLine(message))}`,
@@ -181,6 +194,7 @@ function explainJump(message: string, { name, destination }: Jump, attempt: SshC
   const { site, isSetUp, unreadKey } = attempt
   const host = `the jump host ${name}`
   if (/IDENTIFICATION HAS CHANGED|Host key verification failed/.test(message)) {
+    // ssh-setup does not manage the host keys of jump hosts, so the hint must not name it.
     if (/HAS CHANGED/.test(message))
       return explain(
         `the host key of ${host} has changed`,
@@ -192,6 +206,7 @@ function explainJump(message: string, { name, destination }: Jump, attempt: SshC
     return explain(`the host key of ${host} is unknown`, elsewhere(accept))
   }
   if (loginRefusal.test(message)) {
+    // A key that this host cannot use is not the fault of the jump host.
     if (unreadKey !== undefined || /are too open/.test(message)) return explainConnection(message, attempt)
     const key: string | undefined = isSetUp ? setupKey : site.ssh.key
     const added: string = key === undefined ? 'your public key' : `${key}.pub`
@@ -202,6 +217,7 @@ function explainJump(message: string, { name, destination }: Jump, attempt: SshC
     const check = fix('Check AllowTcpForwarding and PermitOpen of the jump host, and the options of the key')
     return explain(`${host} does not forward connections`, elsewhere(check))
   }
+  // The port and the jump hosts of the site belong to the host of the agent, so the text must not name them.
   const { text } = explainConnection(message, { ...attempt, site: emptySite, jumps: [] })
   const reasons: string = isDropped(message)
     ? `Look for ${dropReasons} in the log of the jump host`
@@ -230,6 +246,7 @@ function writeLogin(program: 'ssh' | 'ssh-copy-id', { address, site }: SshCall):
 /**
  * Returns the hint for a failed login.
  * It prefers `ssh-setup`, because the user of a monitoring system has no keys of its own, and cannot log in by hand.
+ * ssh-setup needs a site file, and does not help if that names its own key, or its own known-hosts for an unknown host key.
  */
 function adviseLogin(text: string, program: 'ssh' | 'ssh-copy-id', attempt: SshCall): Hint {
   const { site, siteFile, isSetUp } = attempt

@@ -1,4 +1,8 @@
-/** Finds the results that a failover during the run has made outdated, so that their checks can run again. */
+/**
+ * Finds the results that a failover during the run has made outdated, so that their checks can run again.
+ * A result has the `reports` of checks, and a `view` if it comes from an agent. In a view, `instances` shows the VIPs of a
+ * director, and `services` what it serves itself. A service has a key such as `TCP 192.0.2.10:80`, and `isHeld` on the VIP owner.
+ */
 
 import type { ServiceReadiness } from '@lvs/checks/facts'
 import { addressesOf, formatEndpoint, parseEndpoint } from '@lvs/host/addresses'
@@ -18,9 +22,8 @@ export type RepeatChecks = (
 ) => Promise<readonly AgentResults[]>
 
 /**
- * Returns a predicate for the results of directors that hold the same VIP as another one, although their check_vip_conflict is
- * OK.
- * Their agents may have run one after the other, with a failover in between.
+ * Returns a predicate for the results of directors that hold the same VIP as another one, although their check_vip_conflict
+ * is OK. Their agents may have run one after the other, with a failover in between.
  */
 export function matchUnconfirmed(results: readonly AgentResults[]): (result: AgentResults) => boolean {
   const vipOwners = results.flatMap(({ view, reports }) => {
@@ -37,26 +40,30 @@ export function matchUnconfirmed(results: readonly AgentResults[]): (result: Age
 }
 
 /**
- * Returns a predicate for the results to repeat: those that failed on a VIP which has just moved (`isJustTaken`).
- * After a move, it also selects the directors with local services, because a failover changes what each must serve.
+ * Returns a predicate for the results to repeat. It selects:
+ * - a failed check of a VIP that has moved while the checks ran (`isJustTaken`)
+ * - a test request that was refused or broken off, if a VIP has moved, or if the VIP owner shows that the port is not closed
+ * - after any move, each director with local services, because a failover changes what it must serve
  */
 export function matchInterrupted(results: readonly AgentResults[]): (result: AgentResults) => boolean {
   const instances = results.flatMap(({ view }) => view?.instances ?? [])
-  const vips = new Set(instances.flatMap(({ isJustTaken, held }) => (isJustTaken ? held : [])))
+  const movedVips = new Set(instances.flatMap(({ isJustTaken, held }) => (isJustTaken ? held : [])))
   const hasMoved =
-    vips.size > 0 ||
+    movedVips.size > 0 ||
     mayBeStarting(results) ||
     results.some(({ view }) => view !== undefined && hasInconsistentVips(view))
-  const held = listServices(results).filter(({ isHeld }) => isHeld)
+  const heldServices = listServices(results).filter(({ isHeld }) => isHeld)
   // The service may have started on a new MASTER between the test request and the run of its agent.
-  const isOutdated = ({ host, port, protocol, problems }: Report): boolean =>
+  const isOutdatedRequest = ({ host, port, protocol, problems }: Report): boolean =>
     problems.some(({ rule }) => rule === 'refused' || rule === 'broken-off') &&
-    held.some(
+    heldServices.some(
       ({ key, socket }) =>
         key === `${protocol ?? 'TCP'} ${formatEndpoint(host, port)}` && (hasMoved || socket !== 'closed'),
     )
   return ({ reports, view }) =>
-    reports.some(report => (report.state !== 'OK' && vips.has(report.host)) || isOutdated(report)) ||
+    reports.some(
+      report => (report.state !== 'OK' && movedVips.has(report.host)) || isOutdatedRequest(report),
+    ) ||
     (hasMoved && view?.services !== undefined)
 }
 
@@ -86,8 +93,8 @@ function hasInconsistentVips({ instances = [], services = [] }: HostView): boole
 const forScript = { wait: 2, check: 6 }
 
 /**
- * Waits and queries the directors again if a floating address is not where it belongs.
- * A script moves such an address only after the change of role.
+ * Waits and queries the directors again if a floating address (one that a script moves) is not on exactly the MASTER.
+ * The script only runs after the change of role. Then it repeats the failed checks of the addresses that have arrived.
  */
 export async function awaitFloating(
   results: readonly AgentResults[],

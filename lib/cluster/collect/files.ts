@@ -80,7 +80,7 @@ async function checkFile(
   ]
   const { report, facts } = await runCheck(words, context)
   const reading = (facts as ConfigFacts | undefined)?.reading
-  // An unseen include is OK for the check, but on the director it may contain instances.
+  // `include-not-seen`: the copy lacks an included file. That is OK for the check, but on the director it may contain instances.
   const unseen = (reading?.ok ? reading.value.remarks : [])
     .filter(({ rule }) => rule === 'include-not-seen')
     .map(

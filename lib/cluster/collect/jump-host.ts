@@ -42,6 +42,7 @@ export function listJumps({ ssh }: Site): Jump[] {
     if (host === undefined) return []
     return { name, destination: [...(user ? ['-l', user] : []), ...(port ? ['-p', `${port}`] : []), host] }
   })
+  // An empty list leaves the whole option to ssh: if one name cannot be parsed, or if there are too many.
   return jumps.length === names.length && jumps.length <= maxJumps ? jumps : []
 }
 
@@ -57,19 +58,23 @@ export async function addCredentials(
 ): Promise<string[]> {
   const run = await probes.command('ssh', ['-G', ...destination], deadline)
   const lines: string[] = run.ok ? run.value.stdout.split('\n') : []
-  const listOwn = (name: string): string[] =>
+  const defaultsOf = (name: string): string[] =>
     lines.flatMap(line => (line.startsWith(`${name} `) ? line.slice(name.length + 1) : []))
-  const files: string[] = listOwn('userknownhostsfile').filter(each => each !== 'none')
+  const files: string[] = defaultsOf('userknownhostsfile').filter(each => each !== 'none')
   return [
-    ...(keys.length === 0 ? [] : [...listOwn('identityfile'), ...keys].map(each => `IdentityFile="${each}"`)),
+    ...(keys.length === 0
+      ? []
+      : [...defaultsOf('identityfile'), ...keys].map(each => `IdentityFile="${each}"`)),
     ...(knownHosts === undefined ? [] : [`UserKnownHostsFile=${[...files, `"${knownHosts}"`].join(' ')}`]),
-    ...(keyAgent === undefined || listOwn('identityagent').length > 0 ? [] : [`IdentityAgent=${keyAgent}`]),
+    ...(keyAgent === undefined || defaultsOf('identityagent').length > 0
+      ? []
+      : [`IdentityAgent=${keyAgent}`]),
   ]
 }
 
 /**
- * Returns the ProxyCommand option that does the work of ProxyJump.
- * With ProxyJump itself, no other option would apply to the jump hosts.
+ * Returns the ProxyCommand option that does the work of ProxyJump, with which no other option would apply to the jump hosts.
+ * The command for the last jump host contains that for the earlier ones. ssh expands `%` at each level, so it is doubled.
  */
 export function writeProxyCommand(jumps: readonly (Jump & { settings: readonly string[] })[]): string[] {
   const last = jumps.at(-1)
@@ -88,7 +93,7 @@ export function locateFailure(stderr: string, jumps: readonly Jump[]): { jump?: 
   const [before = '', after] = stderr.split(failureMark, 2)
   const at: number = jumps.findIndex(({ name }) => after?.startsWith(`${name}\n`))
   if (at < 0) return { message: stderr }
-  // The jump host works, but cannot connect to the next host.
+  // The jump host works, but cannot connect to the next host. After the last jump host, that is the host of the agent.
   const isForwarding: boolean =
     /stdio forwarding failed/.test(before) && !/administratively prohibited/.test(before)
   return { jump: jumps[isForwarding ? at + 1 : at], message: before }

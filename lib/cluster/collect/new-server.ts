@@ -24,7 +24,7 @@ const reservedSeconds = 1
 
 /**
  * Runs check_lvs_realserver on a new real server.
- * @param calls the options of check_lvs_realserver. NRPE cannot send them
+ * @param calls the options of each call. NRPE cannot send them, so there the agent chooses the calls (`isComplete`)
  */
 export async function askNewServer(
   host: Remote,
@@ -53,11 +53,17 @@ async function askBySsh(
     gateway,
     ...general
   } = dropSwitchedOff(site.options[check])
-  const lines: string[][] = calls.map(own => {
-    const named: CheckCall['options'] = own.method === 'NAT' && gateway !== undefined ? { gateway } : {}
-    const call: CheckCall = withFirewall({ check, options: { ...general, ...own, ...named } }, site)
+  const lines: string[][] = calls.map(callOptions => {
+    // The gateway of the site file only applies to NAT.
+    const natOptions: CheckCall['options'] =
+      callOptions.method === 'NAT' && gateway !== undefined ? { gateway } : {}
+    const call: CheckCall = withFirewall(
+      { check, options: { ...general, ...callOptions, ...natOptions } },
+      site,
+    )
     return [check, ...wordsOf(call, loaded)]
   })
+  // `command` is the name for NRPE, which ssh does not need.
   const request = { command: '', words: (seconds: number) => agentWords(lines, seconds) }
   const answer = toServerAnswer(await callAgent(host, request, readAnswer, context), false)
   if (!answer.ok) return answer
@@ -71,6 +77,7 @@ async function askBySsh(
   return success({ ...answer.value, reports })
 }
 
+/** Returns what a call checks. A real server with NAT has no VIP, so only its ports count. */
 function listChecked({ method, vip, port }: CheckCall['options']): CheckedVip[] {
   const ports: string[] = valuesOf(port)
   if (method !== 'DR' && method !== 'TUN') return [{ method: 'NAT', ports }]

@@ -33,7 +33,10 @@ export type OccurrenceOptions = ClusterOptions &
 
 export type LoadedOccurrences = Pick<Snapshot, 'occurrences' | 'hasNoStore' | 'observer'>
 
-/** Loads the occurrences, and applies --forget-sources and --confirm-repair. `hasNoStore`: their file cannot be used. */
+/**
+ * Loads the occurrences, and applies --forget-sources and --confirm-repair.
+ * `hasNoStore`: their file cannot be used. `confirmed`: the time of the last --confirm-repair.
+ */
 export async function loadOccurrences(
   layout: Layout,
   options: OccurrenceOptions,
@@ -61,6 +64,7 @@ export async function loadOccurrences(
  * It also removes their alarms, because nothing could end an alarm whose source is gone.
  */
 function forgetSources(list: readonly Occurrence[]): Occurrence[] {
+  // A source with `after` is no longer readable. Its `alarms` are the services whose failures it has last shown.
   const servicesOfLostSources = new Set(
     list.flatMap(({ after, alarms = [] }) => (after === undefined ? [] : alarms)),
   )
@@ -69,7 +73,10 @@ function forgetSources(list: readonly Occurrence[]): Occurrence[] {
   )
 }
 
-/** Moves an open alarm to the present if the clock was set back. As an entry from the future, it would end without a repair. */
+/**
+ * Moves an open alarm to the present if the clock was set back by more than `maxAhead`.
+ * As an entry from the future, the alarm would end without a repair.
+ */
 function followClock(occurrence: Occurrence, now: number): Occurrence {
   const { alarm, first, last, after } = occurrence
   const ahead: number = last - now

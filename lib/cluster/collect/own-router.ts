@@ -24,7 +24,8 @@ import { describeFailure } from '#wire/summarize.ts'
 const maxPings: number = 10
 
 /**
- * Returns the problem if the monitoring host is proven to be cut off.
+ * Returns the problem if the monitoring host is proven to be cut off: no agent (`views`) and no host has responded, and the
+ * interface towards the first VIP has no link, or its router does not answer ARP.
  * Otherwise it returns undefined, and an outage of the whole cluster stays CRITICAL.
  */
 export async function findOwnOutage(
@@ -48,6 +49,7 @@ export async function findOwnOutage(
     return describeCutOff(`${device} has no link`, device)
   const router: string | undefined =
     path.value.gateway ?? defaults.value.find(route => route.device === device)?.gateway
+  // If the router is a director or a VIP, its silence is a part of the outage of the cluster.
   const ofCluster: string[] = [...layout.vips, ...layout.directors.flatMap(({ addresses }) => addresses)]
   if (
     router === undefined ||
@@ -64,7 +66,10 @@ function describeCutOff(reason: string, device: string): Snapshot['problem'] {
   return { ...describeFailure(text, [action]), isCutOff: true }
 }
 
-/** True if this report shows that some host of the cluster has responded. */
+/**
+ * True if this report shows that some host of the cluster has responded. A refusal is a response too, and UNKNOWN shows nothing.
+ * `values.reason` is the id of the rule behind a summarizing problem, such as that of most failed connections.
+ */
 function hasAnswer({ check, problems }: Report): boolean {
   const asksHost: boolean = ['check_vip_ping', 'check_lvs_director', 'check_vip_service'].includes(check)
   const isSilent: boolean = problems.some(
@@ -76,7 +81,10 @@ function hasAnswer({ check, problems }: Report): boolean {
   return asksHost && !isSilent
 }
 
-/** True if the router does not answer ARP. Many routers drop ping, but each one answers ARP. */
+/**
+ * True if the router does not answer ARP. Many routers drop ping, but each one answers ARP.
+ * The pings make the kernel test its neighbour entry. In DELAY and PROBE it still does. FAILED and INCOMPLETE mean no response.
+ */
 async function isGone(router: string, device: string, { probes, deadline }: Context): Promise<boolean> {
   const request = { target: router, source: device, packets: 1, interval: 1, seconds: 1, size: 56 }
   for (let count = 0; count < maxPings && secondsLeft(deadline) > 2; count++) {

@@ -1,6 +1,5 @@
 /**
- * Turns the plan of a cluster into tasks: the checks that run on the monitoring host, and the ping and agent query of each
- * host.
+ * Turns the plan of a cluster into tasks: the checks that run on the monitoring host, and the ping and agent query of each host.
  */
 
 import { type CheckCall, type Checks, commandOf, protocolOf, systemOf, valuesOf } from '@lvs/objects/plan'
@@ -40,7 +39,10 @@ interface Tasks {
 
 const overUdp = { protocol: 'UDP' } as const
 
-/** Builds the tasks of a plan. A service with `command` runs on the agent of its host, and any other in this process. */
+/**
+ * Builds the tasks of a plan, but starts none. A service with `command` runs on the agent of its host, any other in this process.
+ * `context.once` runs each command line only once for each attempt, also if the run makes a second plan.
+ */
 export async function listTasks(plan: ClusterPlan, layout: Layout, context: AgentContext): Promise<Tasks> {
   const { options } = context
   const loading = Object.entries(context.checks).map(async ([name, load]) => [name, await load()] as const)
@@ -64,22 +66,26 @@ export async function listTasks(plan: ClusterPlan, layout: Layout, context: Agen
     // A redundant host is a VIP that ignores ping, or an unreachable real server. Its host check would add nothing.
     if (host.isRedundant) return { reports: [] }
     const name = nameOf(host)
+    // A large cluster plans the services of a real server on demand.
     const services = plan.planLater?.(host.name) ?? servicesOf.get(host.name) ?? []
     const calls = services.flatMap(({ call, command }) => (call && command ? [commandOf(call, checks)] : []))
-    const ping = host.kind === 'director' ? askIfUp(host.call) : host.call
-    if (calls.length === 0) return runHere(ping, { host: name }, host.kind === 'VIP' ? attempt : 1)
-    const pinged = runCall(ping, { host: name })
+    const hostCheck = host.kind === 'director' ? askIfUp(host.call) : host.call
+    // A host without checks for an agent only gets its host check. Only that of a VIP is repeated: a failover may change it.
+    if (calls.length === 0) return runHere(hostCheck, { host: name }, host.kind === 'VIP' ? attempt : 1)
+    const pinged = runCall(hostCheck, { host: name })
+    // The query of the agent gives up early if the host check gets no response at all.
     const silent = pinged.then(({ report }) =>
       report.problems.some(({ rule }) => hasTrait(rule, 'silent host')),
     )
     const family = systemOf(host.name, context.site)
     const localCall = host.local && commandOf(host.local.call, checks)
     const agent = { ...host, name, family, calls, localCall, isSilent: silent }
-    const heard = await askHost(agent, attempt, context)
-    return { ...heard, reports: [...heard.reports, { host: name, ...(await pinged).report }] }
+    const ofAgent = await askHost(agent, attempt, context)
+    return { ...ofAgent, reports: [...ofAgent.reports, { host: name, ...(await pinged).report }] }
   }
   const planned = plan.hosts.flatMap(host =>
     (servicesOf.get(host.name) ?? []).flatMap(({ call, command, peer }): Task[] => {
+      // Skip the service for the agent itself (no `call`), the checks that an agent runs, and pings, which runTask() sends.
       if (call === undefined || command !== undefined || call.check === 'check_vip_ping') return []
       const port = call.check === 'check_vip_service' ? Number(call.options.port) : undefined
       const about = { host: nameOf(host), peer, port, ...(protocolOf(call) === 'UDP' && overUdp) }
@@ -116,7 +122,10 @@ function askIfUp({ options: all, ...call }: CheckCall): CheckCall {
   return { ...call, options: { ...all, state, 'ping-first': true } }
 }
 
-/** Returns the host that a check of --call is about. */
+/**
+ * Returns the host that a check of --call is about, from its target such as `192.0.2.10 80`.
+ * That is a director, a real server or a VIP. Any other target, and check_vip_conflict on a VIP, counts for the monitoring host.
+ */
 function locate({ check, target }: CheckRun['report'], layout: Layout): Pick<Report, 'host' | 'port'> {
   const [address = '', ...rest] = target.split(' ')
   const hosts = [...layout.directors, ...layout.realServers]

@@ -1,4 +1,7 @@
-/** Combines what the databases, their leaders and Patroni show about each replica. It does no I/O. */
+/**
+ * Combines what the databases, their leaders and Patroni show about each replica. It does no I/O.
+ * The leader is the primary of a database. A pool is a list of backends of HAProxy or nginx on a director.
+ */
 
 import { isPaused, type Pool, type Server, splitAddress } from '@lvs/balancers/pools'
 import type { DatabaseResult } from '@lvs/checks/facts'
@@ -16,8 +19,8 @@ type ReplicaSources = Pick<Snapshot, 'layout' | 'reports' | 'views' | 'direct'>
 type ServerReplica = Omit<Replica, 'service' | 'protocol'>
 
 /**
- * Returns the replicas of the cluster. Most servers do not show since when they have not replicated, so that time comes from
- * the occurrences that the monitoring host has saved.
+ * Returns the replicas of the cluster. Most servers do not show since when they have not replicated. So for one that is
+ * interrupted or starting (`isWaitingReplica`), that time comes from the occurrences that the monitoring host has saved.
  */
 export function findReplicas(
   seen: ReplicaSources,
@@ -33,18 +36,24 @@ export function findReplicas(
   return undefinedIfEmpty(replicas)
 }
 
-/** Lists the replicas of each service. Of several sources for one replica, the best one that knows its state counts. */
+/**
+ * Lists the replicas of each service. Of several sources for one replica, the first one that knows its state counts:
+ * 1. the test request to the own address of a director (`direct`), if the database runs there
+ * 2. the test request to a server (a result with `address`; the one without is that of the VIP)
+ * 3. Patroni (`server.replication`), in a pool whose health check selects the leader
+ * 4. the list of replicas that the leader has sent through the VIP
+ */
 export function listReplicas({ layout, reports, views, direct = [] }: ReplicaSources): Replica[] {
-  const asked = reports.filter(({ observed }) => observed?.databases?.length)
+  const databaseReports = reports.filter(({ observed }) => observed?.databases?.length)
   const programs = listPrograms(views)
   const hasPatroni: boolean = programs.some(({ pools }) =>
     pools.some(({ servers }) => servers.some(server => server.replication)),
   )
-  if (asked.length === 0 && !hasPatroni) return []
+  if (databaseReports.length === 0 && !hasPatroni) return []
   const index = new AddressIndex(layout)
   const allPools: Pool[] = listPools(views)
   return layout.services.flatMap(({ key: service, scheduler }) => {
-    const results: DatabaseResult[] = asked.flatMap(each =>
+    const results: DatabaseResult[] = databaseReports.flatMap(each =>
       index.serviceOf(each)?.key === service ? (each.observed?.databases ?? []) : [],
     )
     const atVip: DatabaseResult | undefined = results.find(({ address }) => address === undefined)
@@ -52,19 +61,20 @@ export function listReplicas({ layout, reports, views, direct = [] }: ReplicaSou
     const servers: Server[] = pools.flatMap(pool => pool.servers)
     const ofServers = results.flatMap(({ address, port, ...result }): ServerReplica | [] => {
       const server = servers.find(server => address && server.address === formatEndpoint(address, port ?? 0))
+      // A desynced Galera node and a server that its pool keeps in reserve count too, although they may be writable.
       const isReplica: boolean =
         result.isReadOnly === true ||
         result.replication?.isDesynced ||
         (server !== undefined && isLiveSpare(server))
-      return address && isReplica ? readOwn(server?.name ?? index.nameOf(address), result) : []
+      return address && isReplica ? readSelfReport(server?.name ?? index.nameOf(address), result) : []
     })
     // With several pools, it is unknown which leader has answered.
     const hasOnePool: boolean = new Set(namesOf(pools)).size === 1
     // Without IPVS (no scheduler) and without a proxy, the database runs on the directors themselves.
     const hasOwnDatabases: boolean = scheduler === undefined && pools.length === 0
     const ofDirectors = direct.flatMap(({ key, host, database }) =>
-      key === service && hasOwnDatabases && database && isOwn(database, host, key, views)
-        ? readOwn(host, database)
+      key === service && hasOwnDatabases && database && runsOnDirector(database, host, key, views)
+        ? readSelfReport(host, database)
         : [],
     )
     // The best source comes first.
@@ -83,10 +93,10 @@ export function listReplicas({ layout, reports, views, direct = [] }: ReplicaSou
 }
 
 /**
- * True if the database that has responded runs on this director.
- * Another program there, such as ProxySQL, may lead to the primary on any host.
+ * True if the database that has responded runs on this director: the program at its port is a database or unknown, or the
+ * response is read-only. Another program, such as ProxySQL, may lead to the primary on any host.
  */
-function isOwn(
+function runsOnDirector(
   { isReadOnly }: DatabaseResult,
   director: string,
   key: string,
@@ -101,8 +111,11 @@ function isOwn(
   )
 }
 
-/** Returns the replication state that a database reports about itself. `hidden` is the reason why it reports none. */
-function readOwn(name: string, { replication, hidden, isReadOnly }: DatabaseResult): ServerReplica {
+/**
+ * Returns the replication state that a database reports about itself, or else `unknown` with a reason.
+ * `no source`: it is writable and shows no primary. `hidden`: why it shows no state, such as a missing privilege.
+ */
+function readSelfReport(name: string, { replication, hidden, isReadOnly }: DatabaseResult): ServerReplica {
   const reason = isReadOnly === false ? 'no source' : hidden
   return { ...(replication ?? { state: 'unknown', reason }), name }
 }
@@ -112,6 +125,7 @@ function isLiveSpare({ whyUnused, alive }: Server): boolean {
   return (whyUnused === 'other role' || whyUnused === 'backup') && alive === 'yes'
 }
 
+/** Returns the states that Patroni reports, except for servers that are dead, in maintenance or draining (`isPaused`). */
 function listOfPatroni({ servers }: Pool): ServerReplica[] {
   return servers.flatMap(server =>
     server.replication && server.alive !== 'no' && !isPaused(server)
@@ -121,8 +135,8 @@ function listOfPatroni({ servers }: Pool): ServerReplica[] {
 }
 
 /**
- * Returns the state of each replica as the primary sees it.
- * The VIP leads to the primary, which lists the replicas that are connected to it.
+ * Returns the state of each replica as the primary sees it. The VIP leads to the primary, which lists its connected replicas.
+ * Returns nothing if the VIP has led to a replica: the response is read-only, or the pool selects followers.
  */
 function listOfLeader(pool: Pool, { replicas, hidden, isReadOnly }: DatabaseResult): ServerReplica[] {
   if (isReadOnly || pool.needs === 'follower') return []
@@ -130,12 +144,13 @@ function listOfLeader(pool: Pool, { replicas, hidden, isReadOnly }: DatabaseResu
   const hosts = new Set(pool.servers.map(hostOf))
   // A replica may connect from another address than the proxy uses. So an absence only counts if all listed ones are known.
   const knowsAll: boolean = replicas?.every(({ address }) => address && hosts.has(address)) === true
-  const isAlone = (server: Server): boolean =>
+  // The primary lists addresses without ports, so it cannot tell two servers on one host apart.
+  const isAloneOnHost = (server: Server): boolean =>
     !pool.servers.some(each => each !== server && hostOf(each) === hostOf(server))
   const find = (server: Server) => replicas?.find(({ address }) => address && address === hostOf(server))
   return pool.servers.filter(isLiveSpare).map((server): ServerReplica => {
     const { name, whyUnused } = server
-    if (!isAlone(server)) return { name, state: 'unknown', reason: hidden }
+    if (!isAloneOnHost(server)) return { name, state: 'unknown', reason: hidden }
     const { state, reason, seconds }: Partial<Replication> = find(server) ?? {}
     if (state !== undefined) return { name, state, reason, seconds }
     // A backup may be another cache instead of a replica.

@@ -1,7 +1,4 @@
-/**
- * Runs all checks of a cluster's plan in parallel, and repeats those that a failover has made outdated.
- * In a large cluster, it queries only the hosts that a problem points to.
- */
+/** Runs all checks of a cluster's plan in parallel, and repeats those that a failover has made outdated. */
 
 import {
   continueTraffic,
@@ -49,10 +46,7 @@ import { callAgent } from './transport.ts'
 
 /** Milliseconds in which a healthy service responds, not counting those in which this process is busy. */
 const healthyResponseMs = 1_000
-/**
- * The milliseconds for which all pings and agents wait if a service does not respond.
- * `exact` applies if a threshold for the response time needs an exact measurement.
- */
+/** The longest wait of pings and agents for the test requests, in milliseconds. `exact`: a response time has a threshold. */
 const headStarts = { usual: 200, exact: 2_000 }
 /** Seconds that are needed to check a VIP again that has not responded. */
 const recheckSeconds = 5
@@ -61,7 +55,12 @@ const startMs = 1_500
 
 /**
  * Runs the test requests, pings the hosts and queries their agents. Returns all results as a snapshot without its times.
- * Above --max-hosts, real servers or VIPs are `many`: only those are checked that a problem of the other results points to.
+ * 1. The tasks of this process (`here`), mostly test requests, begin with a head start.
+ * 2. The hosts follow (`few`). Above --max-hosts, the real servers or the VIPs are left out (`many`).
+ * 3. The checks that a failover during the run has made outdated run again, as attempt 2.
+ * 4. Of `many`, up to --max-hosts suspects are checked: hosts that a problem of the other results points to.
+ * Meanwhile it times slow servers, sends test requests to each director, and reads the neighbour entries of failed VIPs.
+ * Each `.catch(() => undefined)` only prevents an unhandled rejection: the promise is awaited later if it is needed.
  */
 export async function runPlan(
   plan: ClusterPlan,
@@ -82,8 +81,8 @@ export async function runPlan(
   }
   const { few = [], many = [] } = Object.groupBy(plan.hosts, ({ kind }) => (isFew[kind] ? 'few' : 'many'))
   const index = new AddressIndex(layout)
-  const waiting = new Map(many.map(host => [nameOf(host), host]))
-  const select = (names: readonly string[]) => names.flatMap(name => waiting.get(name) ?? [])
+  const manyByName = new Map(many.map(host => [nameOf(host), host]))
+  const selectOfMany = (names: readonly string[]) => names.flatMap(name => manyByName.get(name) ?? [])
   const checked = new Map<ClusterHost, Promise<AgentResults>>()
   // A silent VIP needs seconds, so it must not queue behind its real servers.
   const starts = { director: new Semaphore(1), 'real server': new Semaphore(1), VIP: new Semaphore(1) }
@@ -91,16 +90,16 @@ export async function runPlan(
   const checkInTurn = (host: ClusterHost) => starts[host.kind].run(handleEvents).then(() => runTask(host))
   const checkOnce = (host: ClusterHost) =>
     checked.getOrInsertComputed(host, () => hadHeadStart.then(() => checkInTurn(host)))
-  // A silent host uses up the time limit of its services. So likely suspects are checked early, but only confirmed ones count.
+  // A silent host uses up the time limit of its services. So likely suspects start early, but only those of step 4 count.
   const checkEarly = (names: readonly string[]) => {
-    for (const host of select(names)) if (checked.size < max) checkOnce(host).catch(() => undefined)
+    for (const host of selectOfMany(names)) if (checked.size < max) checkOnce(host).catch(() => undefined)
   }
   const checkSuspectsOf = async (running: Promise<AgentResults>) => {
     const heard = await running
     checkEarly(findSuspects([heard], index))
     return heard
   }
-  // Early queries keep the order of the plan, as the real suspects do. So the limit cuts both lists at the same host.
+  // Early checks keep the order of the plan, as step 4 does. So the limit cuts both lists at the same host.
   let earlyChecks: Promise<unknown> = Promise.resolve()
   const followInOrder = ({ run, about }: Task) => {
     const running = run()
@@ -109,6 +108,7 @@ export async function runPlan(
       earlyChecks,
     ]).then(
       ([hasEnded]) => {
+        // A request that is still waiting makes the VIP and the real servers of its service likely suspects.
         if (!hasEnded && about !== undefined) checkEarly(listHosts(index.serviceOf(about), index))
         checkSuspectsOf(running).catch(() => undefined)
       },
@@ -117,21 +117,21 @@ export async function runPlan(
     return running
   }
 
-  const connecting = runInTurns(here, followInOrder)
-  const timing = connecting.then(heard => timeSlowServers(here, heard, layout, index, context))
+  const ofHere = runInTurns(here, followInOrder)
+  const timing = ofHere.then(heard => timeSlowServers(here, heard, layout, index, context))
   timing.catch(() => undefined)
   // Starting programs blocks this process, and connections would seem slow. Healthy services have answered before.
   const isExact = hasTimedService(context.site)
   const hadHeadStart: Promise<boolean> = waitUntilIdle(
     isExact ? headStarts.exact : headStarts.usual,
-    connecting,
+    ofHere,
     context.deadline,
   )
-  // The agents of the directors take longest.
+  // The agents of the directors take longest, so they only wait for the head start if a response time must be exact.
   const checkFirst = (host: ClusterHost) =>
     host.kind === 'director' && !isExact ? runTask(host) : hadHeadStart.then(() => checkInTurn(host))
-  const directors = plan.hosts.filter(({ local }) => local !== undefined)
-  const askedDirectly = hadHeadStart.then(() => askDirectly(directors, checks, context))
+  const serving = plan.hosts.filter(({ local }) => local !== undefined)
+  const askedDirectly = hadHeadStart.then(() => askDirectly(serving, checks, context))
   askedDirectly.catch(() => undefined)
   // The second attempts, in the same order as `results` below.
   const again = [...few.map(host => () => runTask(host, 2)), ...here.map(task => () => task.run(2))]
@@ -143,15 +143,16 @@ export async function runPlan(
     })
     return later
   }
-  const firsts = new Map(few.map(host => [host, Promise.withResolvers<AgentResults>()]))
+  // Step 2. Two directors that report the same VIP without a conflict are asked again (`matchUnconfirmed`).
+  const firstResults = new Map(few.map(host => [host, Promise.withResolvers<AgentResults>()]))
   const ofFew = runInTurns(few, async host => {
     const heard = await checkSuspectsOf(checkFirst(host))
-    firsts.get(host)?.resolve(heard)
+    firstResults.get(host)?.resolve(heard)
     return heard
   }).then(all => repeat(all, matchUnconfirmed(all)))
   const listFirst = (kind: ClusterHost['kind']) =>
-    [...firsts].flatMap(([host, { promise }]) => (host.kind === kind ? { host, heard: promise } : []))
-  const ofVips = Promise.all([connecting, ...listFirst('VIP').map(({ heard }) => heard)])
+    [...firstResults].flatMap(([host, { promise }]) => (host.kind === kind ? { host, heard: promise } : []))
+  const ofVips = Promise.all([ofHere, ...listFirst('VIP').map(({ heard }) => heard)])
   const running: RunningChecks = {
     areVipsWell: ofVips.then(all => !all.flat().some(({ reports }) => reports.some(isVipFailure))),
     directors: listFirst('director').map(({ host, heard }) => ({ heard, askAgain: () => runTask(host, 2) })),
@@ -160,13 +161,14 @@ export async function runPlan(
     stale.resolve(new Set()),
   )
   watching.catch(() => undefined)
-  const results = (await Promise.all([ofFew, connecting])).flat()
+  const results = (await Promise.all([ofFew, ofHere])).flat()
+  // Step 3. It first waits for a notify script that may be starting a service, and at last for scripts that move addresses.
   const isInterrupted =
     secondsLeft(context.deadline) >= recheckSeconds ? matchInterrupted(results) : () => false
   if (mayBeStarting(results) && results.some(isInterrupted)) await pause(startMs, context.deadline)
-  const first = await awaitFloating(await repeat(results, isInterrupted), repeat, layout, context.deadline)
-  const chosen = select(findSuspects(first, index)).slice(0, max)
-  const heard = [...first, ...(await runInTurns(chosen, checkOnce))]
+  const settled = await awaitFloating(await repeat(results, isInterrupted), repeat, layout, context.deadline)
+  const suspects = selectOfMany(findSuspects(settled, index)).slice(0, max)
+  const heard = [...settled, ...(await runInTurns(suspects, checkOnce))]
   const views = heard.flatMap(({ view }) => view ?? [])
   const [direct, neighbours, timings] = await Promise.all([askedDirectly, watching, timing])
   return {
@@ -176,10 +178,10 @@ export async function runPlan(
     views,
     ...(neighbours && { neighbours }),
     ...(timings && { timings }),
-    ...(directors.length > 0 && {
-      direct: [...direct, ...(await askThroughAgents(directors, views, direct, checks, context))],
+    ...(serving.length > 0 && {
+      direct: [...direct, ...(await askThroughAgents(serving, views, direct, checks, context))],
     }),
-    skipped: countServers(many) - countServers(chosen) || undefined,
+    skipped: countServers(many) - countServers(suspects) || undefined,
   }
 }
 
@@ -191,7 +193,7 @@ function countServers(hosts: readonly ClusterHost[]): number {
   return hosts.filter(({ kind }) => kind === 'real server').length
 }
 
-/** Returns the real servers and VIPs that some problem points to. Real servers that a problem names come first. */
+/** Returns the hosts that problems point to: first the servers that they name, then the hosts of the services of the others. */
 function findSuspects(heard: readonly AgentResults[], index: AddressIndex): string[] {
   const reports = heard.flatMap(each => each.reports)
   const subjects = reports.flatMap(report =>
@@ -215,8 +217,8 @@ const maxServices: number = 5
 const reservedSeconds: number = 3
 
 /**
- * Repeats the test requests of the services in which one real server seems slow, since one response proves nothing.
- * @param heard the results of the tasks, in their order
+ * Sends two more test requests to the real servers of each service in which one seems slow, since one response proves nothing.
+ * Returns these times, joined with the saved ones of earlier runs. `heard` has the results of the tasks, in their order.
  */
 export async function timeSlowServers(
   tasks: readonly Task[],
@@ -245,25 +247,23 @@ export async function timeSlowServers(
       return [...byServer].map(([server, own]) => [keyOfServer(key, server), [sumUp(own, seconds)]] as const)
     })
   const buckets = new Map((await Promise.all(repeated)).flat())
-  const memory = await loadTraffic(nameInCache(options, 'own', vips.toSorted()[0]), probes, deadline)
-  if (memory.subjects.size + buckets.size === 0) return undefined
+  const saved = await loadTraffic(nameInCache(options, 'own', vips.toSorted()[0]), probes, deadline)
+  if (saved.subjects.size + buckets.size === 0) return undefined
   const news = { source: 'own requests', time: deadline.today(), buckets } as const
-  return listByServer(await continueTraffic(memory, news))
+  return listByServer(await continueTraffic(saved, news))
 }
 
+/** Returns the real servers that have responded. `isUnconfirmed`: a datagram needed no response, so there is no time. */
 function listAnswers(report: Pick<Report, 'observed'> | undefined): DirectResult[] {
   const [request] = report?.observed?.requests ?? []
   return request?.isUnconfirmed ? [] : (request?.servers.filter(({ answers }) => answers) ?? [])
 }
 
-/**
- * True if one server is much slower than the quickest, and there is time to repeat the request.
- * @param left seconds for the next response
- */
-function isSuspicious(answers: readonly DirectResult[], left: number): boolean {
+/** True if one server is slow, both absolutely (`slowMs`) and beside the quickest, and another request would end in time. */
+function isSuspicious(answers: readonly DirectResult[], maxSeconds: number): boolean {
   const times: number[] = answers.map(({ seconds = 0 }) => seconds)
   const min: number = Math.max(slowMs / 1000, slowFactor * Math.min(...times))
-  return times.some(time => time >= min) && Math.max(...times) < left
+  return times.some(time => time >= min) && Math.max(...times) < maxSeconds
 }
 
 /** Summarizes the responses of one server. The quickest counts, so a server is only slow if all its responses are. */
@@ -274,10 +274,7 @@ function sumUp(answers: readonly DirectResult[], seconds: number): TimeBucket {
 
 /** Milliseconds for a connection. The kernel repeats a lost SYN after one second. */
 const connectMs = 1_300
-/**
- * How often a failing request is sent.
- * A proxy with one broken backend fails now and then on each director, so only an error that repeats counts.
- */
+/** How often a failing request is sent. A proxy with one broken backend fails now and then, so only a repeated error counts. */
 const tries = 3
 
 /** A request to one director, with its command line. */
@@ -298,6 +295,7 @@ async function askDirectly(
   return answers.flatMap(answer => answer ?? [])
 }
 
+/** Repeats a request while it fails quickly, and returns the last response. undefined if a try gets no connection. */
 async function askUntilSure(question: DirectCall, context: AgentContext): Promise<DirectAnswer | undefined> {
   let answer: DirectAnswer | undefined
   for (let tried = 0; tried < tries; tried++) {
@@ -311,10 +309,7 @@ async function askUntilSure(question: DirectCall, context: AgentContext): Promis
   return answer
 }
 
-/**
- * Runs a check, but gives up early if no connection opens.
- * A firewall may open the port only for the VIP, which must not use up the time of a healthy run.
- */
+/** Runs a check, but returns undefined early if no connection opens: a firewall may open the port only for the VIP. */
 function runUnlessFiltered(
   { host, key, words }: DirectCall,
   context: AgentContext,
@@ -335,14 +330,11 @@ function runUnlessFiltered(
   return Promise.race([runCheck(words, { ...context, probes }, host), filtered])
 }
 
-/**
- * Lets the agents test the services that listen on all addresses, but that the monitoring host cannot reach at the
- * director's own address.
- */
+/** Lets each agent test the services that listen on all addresses (`open`), but have given no response to askDirectly(). */
 async function askThroughAgents(
   hosts: readonly ClusterHost[],
   views: readonly HostView[],
-  known: readonly DirectAnswer[],
+  answered: readonly DirectAnswer[],
   checks: Checks,
   context: AgentContext,
 ): Promise<DirectAnswer[]> {
@@ -350,7 +342,7 @@ async function askThroughAgents(
     const { services = [] } = views.find(({ host }) => host === name) ?? {}
     const isMissing = (key: string): boolean =>
       services.some(service => service.key === key && service.socket === 'open') &&
-      !known.some(each => each.host === name && each.key === key)
+      !answered.some(each => each.host === name && each.key === key)
     const missing = (local?.requests ?? []).flatMap(({ key, agentCall: call }) =>
       call !== undefined && isMissing(key) ? { key, call } : [],
     )
@@ -364,9 +356,9 @@ async function askThroughAgents(
       // NRPE runs the requests of its file, which may be others.
       const target = targetOf(call, checks)
       const report = run.ok ? run.value.reports.find(one => one.target === target) : undefined
-      // An agent does not show whether it had a connection.
-      const isHeard = report?.problems.every(({ rule }) => !hasTrait(rule, 'no connection'))
-      return (report && isHeard && toAnswer({ host: name, key }, report, 'agent', context)) || []
+      // An agent does not show whether it had a connection, so the rules of its problems must show that.
+      const hasConnected = report?.problems.every(({ rule }) => !hasTrait(rule, 'no connection'))
+      return (report && hasConnected && toAnswer({ host: name, key }, report, 'agent', context)) || []
     })
   })
   return answers.flat()
@@ -388,6 +380,7 @@ function toAnswer(
   const [database] = observed?.databases ?? []
   const seen = { ...(certificateEnd && { certificateEnd }), ...(database && { database }) }
   const heard = { host, key, from, time: deadline.today(), ...seen }
+  // A problem that a database reports about itself is the same on each path, so it says nothing about this director.
   const problems = all.filter(({ rule }) => !hasTrait(rule, 'of database'))
   // A certificate that is about to expire must not hide a wrong answer.
   const problem = problems.find(({ clients }) => clients !== 'nothing yet') ?? problems[0]

@@ -7,7 +7,7 @@ import { uniq } from 'es-toolkit/array'
 /** Milliseconds between two runs of ip for the same kind of query. */
 const intervalMs = 250
 /** After this many queries at once, the interval is longer. The checks of a large cluster wait for seconds anyway. */
-const crowd = { questions: 10, intervalMs: 600 }
+const bigBatch = { questions: 10, intervalMs: 600 }
 /** The time limit of a shared program, in seconds. If it hangs, each check runs its own query, within its own time limit. */
 const sharedTimeoutSeconds = 2
 const matchRoute = 'route get fibmatch'
@@ -32,31 +32,36 @@ export function batchIpQueries(probes: Probes, deadline: Deadline): Probes['comm
     const line = program === 'ip' ? argv.join(' ') : ''
     const [, address] = new RegExp(`^-j ${matchRoute} ([\\da-f.:]+)$`).exec(line) ?? []
     const isList = /^(?:-\w )+(?:address|neigh) show$/.test(line)
+    // Only `ip -j route get fibmatch ADDRESS`, and `ip address show` or `ip neigh show` with options, are shared.
     const shared = address !== undefined ? await askRoute(address) : isList ? await askList(line) : undefined
     return shared?.ok ? shared : probes.command(program, argv, deadline)
   }
 }
 
-/** Returns a function that batches queries. The first is answered at once. Later ones are collected until the interval is over. */
+/**
+ * Returns a function that batches queries. The first is answered at once. Later ones are collected until the interval is over.
+ * `answer` gets the distinct queries of a batch, and returns their results by query.
+ */
 function makeBatches(
   answer: (questions: readonly string[]) => Promise<Answers>,
   deadline: Deadline,
 ): (question: string) => Promise<CommandOutcome | undefined> {
-  let open: { readonly questions: string[]; readonly answers: Promise<Answers> } | undefined
-  let earliest = 0
-  const collect = () => {
+  let openBatch: { readonly questions: string[]; readonly answers: Promise<Answers> } | undefined
+  let nextStart = 0
+  const startBatch = () => {
     const questions: string[] = []
-    const answers = pause(Math.max(0, earliest - deadline.elapsed()), deadline).then(() => {
-      open = undefined
-      earliest = deadline.elapsed() + (questions.length < crowd.questions ? intervalMs : crowd.intervalMs)
+    const answers = pause(Math.max(0, nextStart - deadline.elapsed()), deadline).then(() => {
+      openBatch = undefined
+      nextStart =
+        deadline.elapsed() + (questions.length < bigBatch.questions ? intervalMs : bigBatch.intervalMs)
       return answer(uniq(questions))
     })
     return { questions, answers }
   }
   return async question => {
-    open ??= collect()
-    open.questions.push(question)
-    return (await open.answers).get(question)
+    openBatch ??= startBatch()
+    openBatch.questions.push(question)
+    return (await openBatch.answers).get(question)
   }
 }
 
@@ -93,7 +98,7 @@ async function matchRoutes(
   )
 }
 
-/** Returns probes that share the routes of the monitoring host between hundreds of services. */
+/** Returns probes with which hundreds of checks share their queries to ip, and their reads of the route files in /proc. */
 export function shareRoutes(probes: Probes, deadline: Deadline): Probes {
   const kept = new Map<string, { readonly until: number; readonly read: ReturnType<Probes['readFile']> }>()
   const readFile: Probes['readFile'] = (path, limit, piece) => {

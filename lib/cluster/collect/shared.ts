@@ -57,7 +57,7 @@ export function findOutputs({ site, 'ssh-option': sshOptions }: ClusterKey, addr
 /** Reads both clocks. Returns undefined without /proc; then nothing is shared. */
 export async function readMoment(probes: Probes, deadline: Deadline): Promise<Clocks | undefined> {
   const [boot, uptime] = await Promise.all(
-    ['/proc/sys/kernel/random/boot_id', '/proc/uptime'].map(sshOptions => probes.readFile(sshOptions, 1_000)),
+    ['/proc/sys/kernel/random/boot_id', '/proc/uptime'].map(path => probes.readFile(path, 1_000)),
   )
   if (!boot?.ok || !uptime?.ok) return undefined
   return {
@@ -68,7 +68,7 @@ export async function readMoment(probes: Probes, deadline: Deadline): Promise<Cl
 }
 
 /**
- * Saves a text for the other services.
+ * Saves a text of one line for the other services. The file has three lines: the query, the clocks, and the text.
  * @param began the time before the first query
  */
 export function share(
@@ -82,7 +82,10 @@ export function share(
   )
 }
 
-/** Loads a shared text. Returns undefined unless it is complete, and both clocks show that it is recent enough. */
+/**
+ * Loads a shared text. Returns undefined unless it is complete, and both clocks show that it is recent enough.
+ * @param sharing the value of --shared: the maximum age in `seconds`, and `isNew` if this run must query the hosts itself
+ */
 export async function findShared(
   { name, question }: SharedFile,
   sharing: Sharing | undefined,

@@ -48,8 +48,8 @@ const jumpLogins = new Semaphore(6)
 const loginMs = 500
 
 /**
- * Chooses the ssh options for a host. It uses the restricted key if this host has it, and this user can read it.
- * Otherwise ssh uses the keys of the user.
+ * Chooses the ssh options for a host. A key in the site file wins. Next comes the restricted key of `lvs-checks ssh-setup`, if
+ * this host has it, this user can read it, and the site forces no other user. Otherwise ssh uses the keys of the user.
  */
 export async function chooseLogin(
   address: string,
@@ -93,8 +93,10 @@ export async function chooseLogin(
 }
 
 /**
- * Runs ssh, and again if the server has dropped the connection or greets late. Only the first try uses a kept connection.
- * @param listWords returns the arguments after the options of the login
+ * Runs ssh, and returns its last try. Only the first try uses a connection that `lvs-checks serve` keeps open.
+ * A late greeting gets one more try, with a longer timeout. A dropped connection gets one after each of the `pauses`, while two
+ * seconds would be left for it. The tries after a drop are verbose, so an unclear failure only counts as a drop the first time.
+ * @param listWords returns the arguments after the options of the login. It is called for each try
  */
 export async function logIn(
   login: SshLogin,
@@ -102,10 +104,10 @@ export async function logIn(
   probes: Probes,
   deadline: Deadline,
 ): Promise<CommandOutcome> {
-  let [connect, drops] = [connectSeconds.first, 0]
+  let [timeout, drops] = [connectSeconds.first, 0]
   const mayStay: boolean = login.keeps === 'connection and command'
   for (let isKept = login.keeps !== 'nothing'; ; isKept = false) {
-    const options: string[] = listOptions(login, connect, drops > 0)
+    const options: string[] = listOptions(login, timeout, drops > 0)
     const start = (): Promise<CommandOutcome> => {
       const argv: string[] = ['-T', ...options, ...listWords()]
       return (isKept && probes.runKeptSsh?.(argv, mayStay, deadline)) || probes.command('ssh', argv, deadline)
@@ -114,11 +116,11 @@ export async function logIn(
     // 255 is a failure of ssh itself. Any other exit code is that of the remote command.
     if (!run.ok || run.value.exitCode !== 255) return run
     const { message } = locateFailure(run.value.stderr, login.jumps)
-    if (connect === connectSeconds.first && isGreetingLate(message)) {
-      connect = connectSeconds.again
+    if (timeout === connectSeconds.first && isGreetingLate(message)) {
+      timeout = connectSeconds.again
       continue
     }
-    // The pause is random, so that runs that were dropped together do not come back together.
+    // The pause is random, so that runs that were dropped together do not come back together. Infinity ends the tries.
     const wait: number = (pauses[drops] ?? Number.POSITIVE_INFINITY) * (0.5 + Math.random())
     const isWorthTrying: boolean = isDropped(message) || (drops === 0 && mayBeDropped(message))
     if (!isWorthTrying || remaining(deadline) < wait + 2_000) return run
@@ -131,11 +133,11 @@ export async function logIn(
  * Returns the -o arguments of ssh. LogLevel ERROR hides banners, but would also hide why a jump host gets no connection.
  * @param isVerbose OpenSSH 10 needs this to report a connection that was dropped before the greeting
  */
-function listOptions({ jumps, settings }: SshLogin, connect: number, isVerbose: boolean): string[] {
+function listOptions({ jumps, settings }: SshLogin, timeout: number, isVerbose: boolean): string[] {
   const level = (usual: string): string => `LogLevel=${isVerbose ? 'VERBOSE' : usual}`
   return [
     ...writeProxyCommand(jumps.map(jump => ({ ...jump, settings: [...jump.settings, level('INFO')] }))),
-    ...[...settings, level('ERROR'), `ConnectTimeout=${connect}`],
+    ...[...settings, level('ERROR'), `ConnectTimeout=${timeout}`],
   ].flatMap(each => ['-o', each])
 }
 
@@ -156,7 +158,7 @@ function isGreetingLate(message: string): boolean {
   return /timed out during banner exchange|^Connection to \S+ port \d+ timed out/m.test(message)
 }
 
-/** True if sshd has closed the connection before its greeting. */
+/** True if sshd has closed the connection before its greeting. With `open failed`, a jump host has not reached sshd at all. */
 export function isDropped(message: string): boolean {
   return (
     /_exchange_identification: (?:Connection closed|read: Connection reset)/.test(message) &&
@@ -171,6 +173,7 @@ function mayBeDropped(message: string): boolean {
 
 /**
  * Builds the command for the shell of the remote host. `lvs-checks ssh-command` parses it too.
+ * `sshVariable` tells the check that ssh has called it, and whether it may use sudo.
  * @param words the name of a check and its options
  */
 export function writeRemoteCommand(

@@ -1,5 +1,5 @@
 /**
- * Collects the description of each director while the checks run.
+ * Collects the description of each director (its parsed keepalived.conf, addresses and ports) while the checks run.
  * For a director that does not respond, it uses the last saved description or a copy of keepalived.conf.
  */
 
@@ -64,42 +64,39 @@ interface DescribeReply {
   readonly text?: string
 }
 
-/**
- * When a survey queries a director for which it has an earlier description or a copy.
- * With `never`, it queries no director at all.
- */
+/** When a survey sends its requests. `with the checks`: only if the results of a known director bring no description in time. */
 export type SurveyTiming = 'at once' | 'with the checks' | 'never'
 
-/**
- * Milliseconds before a separate request for a description, in which the agent begins its checks. Two starts slow a small host.
- */
+/** Milliseconds in which an agent begins its checks, before a separate request follows. Two starts slow a small host. */
 const agentStartMs = 500
-/**
- * How many milliseconds the survey waits for a description that comes with the results.
- * Slow checks must not keep a changed description from the plan.
- */
+/** The longest wait for a description that comes with the results. Slow checks must not keep a change from the plan. */
 const slowAgentMs = 5_000
 /** A director that needs longer counts as not responding. */
 const maxWaitMs = 10_000
 /** The same limit as in the site file. */
 const maxDirectors = 16
 
-/** Queries the directors for their descriptions, and provides at each moment the best knowledge about each. */
+/**
+ * Queries the directors for their descriptions. Call start() first, and finish() last. In between, listSources() has the best
+ * knowledge of the moment, and whoever queries an agent for its results calls deliver() on the entry that find() returns.
+ * A director is waiting until its entry has an `answer`: a description, or a failure.
+ */
 export class Survey {
   #entries: SurveyEntry[] = []
   readonly #models: ModelCache = new Map()
   readonly #surveying: SurveyContext
-  readonly #urgency: SurveyTiming
+  readonly #timing: SurveyTiming
   #seeksPeers = false
   #selection: Record<'before' | 'after', readonly DescribedModel[]> = { before: [], after: [] }
 
-  constructor(surveying: SurveyContext, urgency: SurveyTiming) {
+  constructor(surveying: SurveyContext, timing: SurveyTiming) {
     this.#surveying = surveying
-    this.#urgency = urgency
+    this.#timing = timing
   }
 
-  /** Starts the queries, and returns once the saved descriptions are read. A single named host brings in its unicast peers. */
+  /** Starts the queries, and returns once the saved descriptions are read. */
   async start(named: readonly DirectorSource[]): Promise<this> {
+    // A single host on the command line, without a copy, brings in its unicast peers as further directors.
     this.#seeksPeers =
       this.#surveying.site.directors === undefined && named.length === 1 && named[0]?.copy === undefined
     const directors = nameDirectors(named)
@@ -120,13 +117,11 @@ export class Survey {
     )
   }
 
-  /**
-   * Applies `selectOtherServers` to the models.
-   * The same models give the same objects, so that a caller sees at once that nothing has changed.
-   */
+  /** Drops the virtual servers outside keepalived.conf that do not belong to the cluster. Callers compare models with `===`. */
   #selectOthers(sources: readonly DirectorSource[]): DirectorSource[] {
     const { site, options } = this.#surveying
     const models: DescribedModel[] = sources.map(({ model }) => model)
+    // The result is cached, so that the same models give the same objects.
     const { before } = this.#selection
     if (models.length !== before.length || models.some((model, at) => model !== before[at]))
       this.#selection = {
@@ -145,19 +140,17 @@ export class Survey {
       const source = chooseSource(entry, this.#surveying.deadline.today())
       if (!entry.isPeer) return source
       const name = source.description?.hostName.split('.', 1)[0]
-      const isFree =
+      // A peer gets its short host name, if that is valid and no other director has it. Otherwise its address is its name.
+      const isUsable =
         /^[A-Za-z0-9][\w-]{0,62}$/.test(name ?? '') &&
-        this.#entries.every(surveyEntry => surveyEntry === entry || !isCalled(surveyEntry, name))
+        this.#entries.every(surveyEntry => surveyEntry === entry || !hasName(surveyEntry, name))
       return name === undefined
         ? []
-        : { ...source, given: { ...source.given, name: isFree ? name : entry.name } }
+        : { ...source, given: { ...source.given, name: isUsable ? name : entry.name } }
     })
   }
 
-  /**
-   * Waits for the remaining directors, and returns the result.
-   * @param ms the longest wait for the directors that have not responded yet
-   */
+  /** Waits at most `ms` milliseconds for the remaining directors, and returns the result. */
   async finish(ms = maxWaitMs): Promise<FoundCluster> {
     await this.wait(ms)
     this.close(ms === 0 ? undefined : `no answer within the limit of ${Math.round(ms / 1000)} s`)
@@ -185,13 +178,14 @@ export class Survey {
       if ((await waitAtMost(Math.max(0, until - deadline.elapsed()), this.next())) === undefined) return
   }
 
+  /** Returns the entry of a director. Here, `description` is the command line that says which keepalived to describe. */
   find({ address, description }: Pick<ClusterHost, 'address' | 'description'>): ExpectedDirector | undefined {
     const isSameFile = ({ named }: SurveyEntry) =>
       `${callOfDescription(named.given, this.#surveying.site)}` === `${description}`
     return description && this.#entries.find(entry => entry.address === address && isSameFile(entry))
   }
 
-  /** Queries the directors that no check has queried. */
+  /** Ends the wait for descriptions that come with results, so that each director without one gets a request. */
   askRest(): void {
     for (const entry of this.#entries) entry.deliver()
   }
@@ -202,6 +196,7 @@ export class Survey {
     this.askRest()
   }
 
+  /** Adds a director, and returns once its saved description is read. ask() goes on, and sets its `answer` in the end. */
   async #add(
     named: DirectorSource,
     { name, address }: Pick<SurveyEntry, 'name' | 'address'>,
@@ -211,7 +206,7 @@ export class Survey {
     const key = nameInCache(options, address, named.given.file, named.given['config-id'])
     const file = openStored(clusterFiles.description, key, probes)
     const callsFile = openStored(clusterFiles.descriptionCalls, key, probes)
-    const isWithChecks = this.#urgency === 'with the checks'
+    const isWithChecks = this.#timing === 'with the checks'
     const addsPeers = this.#seeksPeers && !isPeer
     const delivered = Promise.withResolvers<string | undefined>()
     const loadSaved = async () => {
@@ -222,6 +217,7 @@ export class Survey {
       entry.isAskedApart = calls === 'apart'
       if (addsPeers && isWithChecks) await this.#setPeers(chooseSource(entry, deadline.today()))
     }
+    // How long to wait for deliver() before a separate request. An unknown director is asked at once: the plan needs it.
     const findMaxWait = (): number => {
       if (!entry.isAskedApart) return entry.earlier || named.copy ? slowAgentMs : 0
       return entry.earlier && !hasTimedService(site) ? agentStartMs : 0
@@ -230,11 +226,13 @@ export class Survey {
     const ask = async () => {
       const maxWait = isWithChecks ? await loaded.then(findMaxWait) : 0
       const sent = maxWait === 0 ? undefined : await waitAtMost(maxWait, delivered.promise)
+      // Here and below, an `answer` means that close() was called during the wait.
       if (isWithChecks && entry.answer !== undefined) return
       const { answer, text } = this.#read(sent ?? '') ?? (await this.#ask(named, name, address))
       await loaded
       if (entry.answer !== undefined) return
       const source = chooseSource({ ...entry, answer }, deadline.today())
+      // With an `age`, chooseSource() has preferred the saved description, so the new one must not replace it.
       if (text !== undefined && source.age === undefined) await file.save(text)
       if (addsPeers) await this.#setPeers(source)
       entry.answer ??= answer
@@ -254,7 +252,7 @@ export class Survey {
   }
 
   async #ask({ given }: DirectorSource, name: string, address: string): Promise<DescribeReply> {
-    if (this.#urgency === 'never') return { answer: failure('missing', 'it was not asked') }
+    if (this.#timing === 'never') return { answer: failure('missing', 'it was not asked') }
     const { site } = this.#surveying
     const words = (seconds: number) => describeWords(callOfDescription(given, site), seconds)
     const request = { command: agentCommands.describe, words }
@@ -267,10 +265,7 @@ export class Survey {
     return answer && { answer, text: answer.ok ? text : undefined }
   }
 
-  /**
-   * Adds the unicast peers of a director to the survey.
-   * A director may have the same peer in several networks, so only the instance with the most peers counts.
-   */
+  /** Sets the peers to those of the instance with the most unicast peers: one director may be a peer in several networks. */
   async #setPeers({ model, description }: DirectorSource): Promise<void> {
     const lists = model.instances.map(({ unicastPeers }) =>
       unicastPeers
@@ -287,7 +282,7 @@ export class Survey {
   }
 }
 
-function isCalled({ name, answer, earlier }: SurveyEntry, host: string | undefined): boolean {
+function hasName({ name, answer, earlier }: SurveyEntry, host: string | undefined): boolean {
   const description = answer?.ok ? answer.value : earlier?.description
   return name === host || description?.hostName.split('.', 1)[0] === host
 }
@@ -303,8 +298,9 @@ interface SourceClues {
 }
 
 /**
- * Chooses the source for the configuration of a director. Its own response wins.
- * Without one, the newer of its last known description and its copy counts. `loaded` says whether keepalived uses its files.
+ * Chooses the source for the configuration of a director: its response, or else the newer of its saved description and its copy.
+ * In the result, `age` marks a saved description, `silence` is why the director has not responded, `isAwaited` means that it
+ * still may, and `isCurrent` that it has confirmed this model. `next` is the model of files that keepalived has not loaded.
  */
 export function chooseSource({ named, earlier, answer }: SourceClues, now: number): DirectorSource {
   const fresh = answer?.ok ? answer.value : undefined
@@ -315,7 +311,7 @@ export function chooseSource({ named, earlier, answer }: SourceClues, now: numbe
     const age = Math.max(0, now - time) / 1000
     if (fresh === undefined && time >= (named.copy?.modified ?? 0))
       return { ...use(description), age, silence, ...(answer === undefined && { isAwaited: true }) }
-    // The file was edited, but keepalived still uses the configuration of the earlier description.
+    // The files were edited, but not loaded. The saved description is what keepalived uses, if it is from after the last load.
     if (fresh?.loaded === 'no' && description.loaded !== 'no' && age < (fresh.loadedAgo ?? 0))
       return {
         ...use({ ...description, loaded: 'no', manager: fresh.manager, edited: fresh }),
@@ -330,11 +326,10 @@ export function chooseSource({ named, earlier, answer }: SourceClues, now: numbe
 }
 
 /**
- * Removes from the old model of a director that does not respond what the other directors have dropped since.
- * It keeps the instances and VIPs about which no other director knows anything.
- * Returns the same object if nothing was removed.
+ * Removes from the old model of a silent director what the other directors have dropped since. If that is nothing, returns `old`.
+ * It keeps the instances, and the virtual servers on VIPs, about which no other director knows anything.
  * @param current the models of the directors that have responded
- * @param addresses those of the director that does not respond
+ * @param addresses those of the silent director
  */
 export function narrowModel(
   old: DescribedModel,
@@ -342,12 +337,12 @@ export function narrowModel(
   addresses?: readonly string[],
 ): DescribedModel {
   if (current.length === 0) return old
-  const shared = new Set(
+  const paired = new Set(
     current.flatMap(each => matchInstances(old.instances, each.instances).pairs.map(([own]) => own)),
   )
   const blocks = current.flatMap(({ virtualServers }) => virtualServers)
   const vips = new Set(current.flatMap(({ instances }) => instances.flatMap(vipsOf)))
-  const covered = new Set([...vips, ...[...shared].flatMap(vipsOf), ...blocks.map(placeOf)])
+  const knownVips = new Set([...vips, ...[...paired].flatMap(vipsOf), ...blocks.map(placeOf)])
   const members = new Set(
     blocks.flatMap(block => block.realServers.map(({ address }) => `${keyOf(block)} ${address}`)),
   )
@@ -368,13 +363,13 @@ export function narrowModel(
     return kept
   }
   const instances = old.instances.map(instance =>
-    shared.has(instance)
+    paired.has(instance)
       ? { ...instance, vips: keep(instance.vips, ({ address }) => vips.has(address)) }
       : instance,
   )
   const virtualServers = keep(
     old.virtualServers,
-    block => keys.has(keyOf(block)) || isTwin(block) || !covered.has(placeOf(block)),
+    block => keys.has(keyOf(block)) || isTwin(block) || !knownVips.has(placeOf(block)),
   ).map(block => ({
     ...block,
     realServers: keep(

@@ -28,7 +28,7 @@ export function placeTrafficSettings(
   const { websites = new Map(), services = new Map() } = trafficEntries ?? {}
   const byName: Entries = new Map([...websites].map(([name, each]) => [name.toLowerCase(), each]))
   const programs = listPrograms(views)
-  const known: (readonly string[])[] = programs
+  const nameLists: (readonly string[])[] = programs
     .flatMap(program => program.websites ?? [])
     .map(({ names }) => names)
   const pools: string[] = uniq(programs.flatMap(program => namesOf(program.pools)))
@@ -37,21 +37,25 @@ export function placeTrafficSettings(
     ...convert(undefined, traffic),
     ...keys.flatMap(key => convert(key, services.get(toSiteKey(key)))),
     ...pools.flatMap(name => convert(name, byName.get(name.toLowerCase()))),
-    ...listOfWebsites(known, byName),
+    ...listOfWebsites(nameLists, byName),
   ]
   // An entry only counts as unmatched if all directors have responded: a silent one may have the website.
   const isComplete: boolean = layout.directors.every(({ name }) => views.some(({ host }) => host === name))
   return {
     settings: all.length === 0 ? undefined : uniqueBy(all, each => JSON.stringify(each)),
     notes: isComplete
-      ? [...adviseOnWebsites(byName, known.flat(), pools), ...adviseOnServices(services, keys.map(toSiteKey))]
+      ? [
+          ...adviseOnWebsites(byName, nameLists.flat(), pools),
+          ...adviseOnServices(services, keys.map(toSiteKey)),
+        ]
       : [],
   }
 }
 
 /**
- * Returns the traffic settings of each website.
- * For each key, the website's own entry takes precedence, and then the longest wildcard.
+ * Returns the traffic settings of each website, which is given as the list of its names, and is identified by the first.
+ * For each threshold, the website's own entry takes precedence, and then the longest wildcard.
+ * `enabled` only comes from the best entry, so an entry with thresholds is an exception from a wildcard that is off.
  */
 function listOfWebsites(websites: readonly (readonly string[])[], entries: Entries): TrafficSetting[] {
   const wildcards = [...entries]
@@ -63,23 +67,20 @@ function listOfWebsites(websites: readonly (readonly string[])[], entries: Entri
       ...names.flatMap(name => entries.get(name) ?? []),
       ...wildcards.flatMap(([pattern, each]) => (names.some(name => matchesName(pattern, name)) ? each : [])),
     ]
-    const [nearest] = fitting
-    return convert(
-      own[0],
-      nearest && Object.assign({}, ...fitting.toReversed(), { enabled: nearest.enabled }),
-    )
+    const [best] = fitting
+    return convert(own[0], best && Object.assign({}, ...fitting.toReversed(), { enabled: best.enabled }))
   })
 }
 
 /**
  * Converts an entry of the site file: percent to a share, and seconds to milliseconds. `of` is undefined for the whole cluster.
  */
-function convert(of: string | undefined, given: SiteTraffic | undefined): TrafficSetting[] {
+function convert(subject: string | undefined, given: SiteTraffic | undefined): TrafficSetting[] {
   if (!isGiven(given)) return []
   const { enabled, warning, critical, slow } = given
   return [
     {
-      of,
+      of: subject,
       isOff: enabled === false || undefined,
       warning: warning && warning / 100,
       critical: critical && critical / 100,

@@ -58,6 +58,8 @@ export async function callAgent<Answer>(
   const site: Site = narrowToHost(host.name, context.site)
   const call = site.transport === 'ssh' ? callBySsh : callByNrpe
   const answer = await call(host, request, read, { ...context, site })
+  // `unresolved` is the one failure object for a name without an address. Its hint is about the site file.
+  // Without a site file, the user may have written the name of one in place of a host.
   if (answer !== unresolved || context.options.site !== undefined) return answer
   const hint: Hint | undefined = await suggestSiteFile(host.address, context.probes)
   return {
@@ -94,6 +96,7 @@ async function callByNrpe<Answer>(
   if (!run.ok) return run
   const answer = read(run.value.stdout, run.value.exitCode)
   if (answer !== undefined) return success(answer)
+  // A response begins with `{`. NRPE before version 4 cuts it off, which gets a failure of its own.
   if (!run.value.stdout.startsWith('{') || !isCutByNrpe(run.value))
     return (await explainLimit(run.value)) ?? explainNrpe(run.value, host.family, port)
   return failure('malformed', 'its answer is cut off after 1,023 bytes', [
@@ -113,6 +116,7 @@ async function callBySsh<Answer>(
   { site, options, probes, deadline }: TransportContext,
 ): Promise<Outcome<Answer>> {
   const login = await chooseLogin(address, site, probes, deadline)
+  // Each try computes the timeout of the agent anew. It is a second less than is left here.
   const writeCommand = (): string => {
     const seconds = Math.max(1, Math.floor(secondsLeft(deadline) - 1))
     return writeRemoteCommand([check, ...words(seconds)], listPluginDirectories(site), site)

@@ -80,7 +80,13 @@ interface Surveyed {
   readonly compared?: number
 }
 
-/** Takes the snapshot. Invalid input, and a monitoring host that is cut off, give a snapshot with only a `problem`. */
+/**
+ * Takes the snapshot. Invalid input, and a monitoring host that is cut off, give a snapshot with only a `problem`.
+ * 1. It starts the survey, which collects the descriptions of the directors, and runs the checks meanwhile.
+ * 2. It loads the occurrences of earlier runs (when each problem was first and last seen), and tests the websites.
+ * 3. It ends the survey without a further wait, and compares the configurations. --configuration runs no check before that.
+ * 4. It copies the settings of the site file into the snapshot, because the later steps read nothing else.
+ */
 export async function surveyWhole(given: ClusterOptions, context: Context): Promise<Surveyed> {
   const { deadline } = context
   const began: number = deadline.today()
@@ -117,7 +123,7 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
     const { sources, silentPeers } = await survey.finish(0)
     const directors = nameDirectors(sources)
     const found: AskedCluster = { directors, plan, asking: agentContext }
-    const { reports: compared, collectionErrors } = await checkConfiguration(found, silentPeers)
+    const { reports: comparisons, collectionErrors } = await checkConfiguration(found, silentPeers)
     refuseUnknownTrackers(directors, given)
     const leaderScripts = [...site['leader-scripts'], ...options['leader-script']]
     const failoverStates = [...listStates(site, 'check_lvs_failover')]
@@ -125,7 +131,7 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
     const notes: string[] = [...plan.notes, ...traffic.notes]
     const snapshot = finish({
       ...gathered,
-      reports: [...gathered.reports, ...compared],
+      reports: [...gathered.reports, ...comparisons],
       collectionErrors: [...(gathered.collectionErrors ?? []), ...collectionErrors],
       origins: listOrigins(directors),
       states: undefinedIfEmpty(options.state),
@@ -146,9 +152,9 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
       ...(notes.length > 0 && { notes }),
       ...findPlannedHosts(options, gathered),
     })
-    return { snapshot, found, compared: compared.length }
+    return { snapshot, found, compared: comparisons.length }
   } catch (error) {
-    return { snapshot: finish(refuse(error, given)) }
+    return { snapshot: finish(toProblemSnapshot(error, given)) }
   }
 }
 
@@ -169,34 +175,37 @@ async function addWebsites(
 }
 
 /**
- * Runs the checks, beginning with what is known, so that no check waits for a director that does not respond.
- * If a description changes the plan, the next round adds what is new.
+ * Runs the checks, beginning with the saved descriptions and the copies, so that no check waits for a silent director.
+ * If a new description changes the plan, another round begins. It reuses the results of equal checks (`context.once`).
+ * Only the last round is returned.
  */
 async function runRounds(survey: Survey, context: AgentContext): Promise<Round> {
   const isUnknown = ({ copy, description }: DirectorSource) => !copy && !description
   await survey.wait(beforeChecksMs.first, () => survey.listSources().every(isUnknown))
   await survey.wait(beforeChecksMs.others, () => survey.listSources().some(isUnknown))
-  let planned = survey.listSources()
-  let round = runRound(planned, context)
+  let plannedSources = survey.listSources()
+  let round = runRound(plannedSources, context)
   while (survey.listWaiting().length > 0) {
     const answered = survey.next()
-    const ended = round.then(({ gathered }) => {
-      if (survey.listWaiting().every(each => isSilent(each, gathered))) return undefined
+    // After the checks, the missing descriptions get a last wait, unless the agents of all these directors were silent.
+    const lastWait = round.then(({ gathered }) => {
+      if (survey.listWaiting().every(each => hasSilentAgent(each, gathered))) return undefined
       survey.askRest()
       return waitAtMost(afterChecksMs, answered)
     })
-    if ((await Promise.race([answered, ended])) === undefined) survey.close()
+    // undefined: no further description has come.
+    if ((await Promise.race([answered, lastWait])) === undefined) survey.close()
     const sources = survey.listSources()
     const hasOtherPorts =
-      usesSockets(context) && `${listBoundPorts(sources)}` !== `${listBoundPorts(planned)}`
-    if (!hasOtherPorts && havePlanInCommon(sources, planned)) continue
-    planned = sources
+      usesSockets(context) && `${listBoundPorts(sources)}` !== `${listBoundPorts(plannedSources)}`
+    if (!hasOtherPorts && giveSamePlan(sources, plannedSources)) continue
+    plannedSources = sources
     round = runRound(sources, context)
   }
   return round
 }
 
-function isSilent(address: string, { layout, collectionErrors = [] }: UntimedSnapshot): boolean {
+function hasSilentAgent(address: string, { layout, collectionErrors = [] }: UntimedSnapshot): boolean {
   const name = layout.directors.find(({ addresses }) => addresses[0] === address)?.name
   return collectionErrors.some(
     collectionError => collectionError.kind === 'silent agent' && collectionError.host === name,
@@ -204,7 +213,7 @@ function isSilent(address: string, { layout, collectionErrors = [] }: UntimedSna
 }
 
 /** True if two lists of sources give the same plan. An unchanged model is the same object, so `===` is enough. */
-function havePlanInCommon(one: readonly DirectorSource[], other: readonly DirectorSource[]): boolean {
+function giveSamePlan(one: readonly DirectorSource[], other: readonly DirectorSource[]): boolean {
   const list = (sources: readonly DirectorSource[]) =>
     sources.flatMap(({ model, given, description: { file, configId, addresses } = {} }) => [
       model,
@@ -229,7 +238,7 @@ async function runRound(sources: readonly DirectorSource[], context: AgentContex
     if (options.configuration) return { plan, gathered: { layout, reports: [], views: [] } }
     return { plan, gathered: await runPlan(choosePlan(plan, sources, context), layout, context) }
   } catch (error) {
-    return { gathered: refuse(error, options) }
+    return { gathered: toProblemSnapshot(error, options) }
   }
 }
 
@@ -252,7 +261,9 @@ function usesSockets({ options, site }: AgentContext): boolean {
 
 /** Plans a run. It omits the comparison of two copies (`peer`) if one of the two directors has described itself. */
 function planChecks(sources: readonly DirectorSource[], site: Site): ClusterPlan {
+  // `true`: the plan is run at once, so the real servers of a large cluster may be planned on demand.
   const whole = makeClusterPlan(asCopies(sources, site), site, undefined, undefined, true)
+  // The hosts of a plan begin with the directors, in the order of the sources.
   const described = whole.hosts.flatMap(({ name }, at) =>
     sources[at]?.description === undefined ? [] : name,
   )
@@ -263,8 +274,8 @@ function planChecks(sources: readonly DirectorSource[], site: Site): ClusterPlan
 }
 
 /**
- * Marks the files on the command line as copies, so that they are compared with each other.
- * A site file says itself which copies are up to date.
+ * Marks the files on the command line as up-to-date copies (`given.copy`), so that they are compared with each other.
+ * It changes nothing if two directors have the same file or none, or if a site file lists the directors and says that itself.
  */
 function asCopies(sources: readonly DirectorSource[], { directors }: Site): readonly DirectorSource[] {
   const files = new Set(sources.map(({ copy }) => `${copy?.path} ${copy?.id}`))
@@ -293,18 +304,23 @@ function dropNeedlessErrors(gathered: UntimedSnapshot): UntimedSnapshot {
   }
 }
 
+/** True if enough client requests to the program, or to one of its pools or servers, have failed in about the last minute. */
 function hasFailures({ traffic = [], pools }: SentProgram): boolean {
   const ofPools = pools.flatMap(pool => [pool, ...pool.servers]).flatMap(each => each.traffic ?? [])
   return [...traffic, ...ofPools].some(each => sumPresent(each).failed >= minFailures)
 }
 
-function refuse(error: unknown, { cluster }: ClusterOptions): UntimedSnapshot {
+function toProblemSnapshot(error: unknown, { cluster }: ClusterOptions): UntimedSnapshot {
   const { message, hint } = toUserError(error)
   const problem = describeFailure(message, hint)
   return { problem, layout: emptyLayout(cluster ?? 'lvs'), reports: [], views: [] }
 }
 
-/** Merges the occurrences that another monitoring node has handed over with a service. Those of this node may be old or missing. */
+/**
+ * Merges the occurrences that another monitoring node has handed over with a service. Those of this node may be old or missing.
+ * `about` names the service, and `handover` is a line of its last output. `hasTakenOver`: this node has written that line itself.
+ * `terms` saves when this node has taken each service over, by which it recognizes its own lines.
+ */
 export function takeOver(
   earlier: LoadedOccurrences,
   options: ClusterOptions,
@@ -313,7 +329,7 @@ export function takeOver(
   const { occurrences: own = { list: [] }, observer } = earlier
   const { about, handover } = options
   if (about === undefined || hasTakenOver(own, options)) return earlier
-  // The user of the other node may have another id.
+  // `observer` identifies the user who has queried a source. The user of the other node may have another id.
   const handed: Occurrence[] = unpackHandover(handover?.packed).occurrences.map(occurrence =>
     occurrence.observer === undefined ? occurrence : { ...occurrence, observer },
   )
@@ -342,7 +358,7 @@ export async function loadUsedPools(
   const file = openOfCluster(clusterFiles.usedPools, [options, directors], probes, names)
   const saved = new Set(await file.load())
   const earlier = saved.union(new Set(unpackHandover(options.handover?.packed).usedPools))
-  // A pool that has left the files starts again as a new one.
+  // A pool that has left the files starts again as a new one. Only the full list of pools of each director proves that.
   const isComplete: boolean = layout.directors.every(director =>
     views.some(
       ({ host, programs }) => host === director.name && programs?.every(program => !program.hasUnknownPools),

@@ -1,6 +1,7 @@
 /**
- * Plans the test requests (visits) that show whether each website works.
- * Names and paths come from the files of a director, so they are untrusted.
+ * Plans the test requests (visits) that show whether each website works. A website is listed (in the site file), or discovered
+ * (in the proxy of a director). Discovered names and paths are untrusted. An offer is one website name on one port.
+ * The protocol `tls` means that the proxy passes the connection on. A website without `names` gets all other host names.
  */
 
 import { matchesName, type WebsitePage } from '@lvs/balancers/pools'
@@ -43,14 +44,18 @@ const validPath: RegExp = /^\/[\w./-]{0,100}$/
 
 /**
  * Plans the requests to the websites of the site file and of the proxies, and lists the skipped websites with their reasons.
- * `port.usual` is the test request of the service itself, which these requests do not repeat.
+ * It collects the offers, drops those with an obstacle and the pages that others cover, and then plans requests to the VIP and
+ * to the standbys. `port.usual` is the test request of the service itself, which these requests do not repeat.
  */
 export function planVisits(all: readonly WebPort[], site: Site): PlannedVisits {
   const ports: WebPort[] = all.filter(({ service }) => site.services[toSiteKey(service)]?.check !== 'none')
-  const given = new Map(Object.entries(site.websites ?? {}).map(([name, each]) => [name.toLowerCase(), each]))
-  const excluded: string[] = [...given].flatMap(([name, { check }]) => (check === 'none' ? name : []))
-  const listed = [...given].filter(([name, { check }]) => check === undefined && !name.includes('*'))
+  const siteEntries = new Map(
+    Object.entries(site.websites ?? {}).map(([name, each]) => [name.toLowerCase(), each]),
+  )
+  const excluded: string[] = [...siteEntries].flatMap(([name, { check }]) => (check === 'none' ? name : []))
+  const listed = [...siteEntries].filter(([name, { check }]) => check === undefined && !name.includes('*'))
   const ofSite: WebsiteOnPort[] = listed.flatMap(([name, each]) => offerListed(name, each, ports))
+  // Why a discovered website gets no request. With TLS, one without a page still gets a handshake.
   const findObstacle = ({ name, website }: WebsiteOnPort): SkippedWebsite['reason'] | undefined => {
     if (excluded.some(each => matchesName(each, name))) return 'excluded'
     if (name.includes('*')) return 'wildcard'
@@ -59,13 +64,14 @@ export function planVisits(all: readonly WebPort[], site: Site): PlannedVisits {
       website.obstacle ?? (website.protocol === 'http' && website.pages.length === 0 ? 'no page' : undefined)
     )
   }
-  const isListed = (name: string): boolean => given.has(name) && given.get(name)?.check === undefined
-  const discovered: WebsiteOnPort[] = ports.flatMap(offerDiscovered).filter(({ name }) => !isListed(name))
+  const isInSiteFile = (name: string): boolean =>
+    siteEntries.has(name) && siteEntries.get(name)?.check === undefined
+  const discovered: WebsiteOnPort[] = ports.flatMap(offerDiscovered).filter(({ name }) => !isInSiteFile(name))
   const usable: WebsiteOnPort[] = dropSharedPages(
-    preferTls([...ofSite, ...discovered.filter(port => findObstacle(port) === undefined)]),
+    preferTls([...ofSite, ...discovered.filter(offer => findObstacle(offer) === undefined)]),
   )
   const planned: PlannedVisit[] = dropRepeated(
-    usable.flatMap(port => [...planPages(port), ...planStandbys(port)]),
+    usable.flatMap(offer => [...planPages(offer), ...planStandbys(offer)]),
   )
   // A website that is tested with TLS does not count as skipped because of its plain port, which often only redirects.
   const askedWithTls = new Set(
@@ -79,24 +85,25 @@ export function planVisits(all: readonly WebPort[], site: Site): PlannedVisits {
     }),
     ...ports.flatMap(({ namePatterns }) => namePatterns.map(name => ({ name, reason: 'pattern' as const }))),
     ...listed.flatMap(([name]) =>
-      ofSite.some(port => port.name === name) ? [] : { name, reason: 'no service' as const },
+      ofSite.some(offer => offer.name === name) ? [] : { name, reason: 'no service' as const },
     ),
     ...planned.slice(clusterLimits.visits).map(({ visit: { name } }) => ({ name, reason: 'limit' as const })),
   ]
-  const withTls = new Set(
+  // Only on these ports would a standby get a handshake, so only there does it count as unreached.
+  const tlsPorts = new Set(
     usable.flatMap(({ port, website }) =>
       website.protocol === 'http' || website.names.length === 0 ? [] : port,
     ),
   )
   const missing: WebsiteOnPort[] = ports
     .flatMap(port => offerDiscovered({ ...port, websites: port.missing, isCertain: false }))
-    .filter(port => !isListed(port.name) && findObstacle(port) === undefined)
+    .filter(offer => !isInSiteFile(offer.name) && findObstacle(offer) === undefined)
   return {
     planned: planned.slice(0, clusterLimits.visits),
     missing: dropRepeated(missing.flatMap(planPages)),
     ofServices: uniq(ports.flatMap(({ usual }) => usual?.name ?? [])),
     skipped: uniqueBy(skipped, ({ name }) => name).slice(0, clusterLimits.visits),
-    unreached: [...withTls].flatMap(({ service, standbys }) =>
+    unreached: [...tlsPorts].flatMap(({ service, standbys }) =>
       standbys.flatMap(({ name, obstacle }) =>
         obstacle === undefined ? [] : { service, standby: name, reason: obstacle },
       ),
@@ -124,28 +131,29 @@ function offerDiscovered(port: WebPort): WebsiteOnPort[] {
 }
 
 /**
- * Finds the ports for a website of the site file.
- * Unless a proxy knows the name, the site file must leave no doubt about the service.
+ * Finds the ports for a website of the site file, among those that fit its `service`, or else the port of its URL.
+ * The ports whose proxy knows the name win. Otherwise it takes the only web port, or else 80 and 443, if these are on one VIP.
  */
 function offerListed(
   name: string,
   { url, service }: SiteWebsite,
   ports: readonly WebPort[],
 ): WebsiteOnPort[] {
-  const [, scheme, number = scheme === 'https' ? '443' : '80', path] =
+  const [, scheme, urlPort = scheme === 'https' ? '443' : '80', path] =
     /^(?:(https?):\/\/[^/:]+(?::(\d+))?)?(\/.*)?$/.exec(url ?? '') ?? []
   const fitting: WebPort[] = ports.filter(port =>
     service === undefined
-      ? scheme === undefined || port.port === Number(number)
+      ? scheme === undefined || port.port === Number(urlPort)
       : toSiteKey(port.service) === service,
   )
   const proxied: WebPort[] = fitting.filter(({ websites }) => findWebsite(websites, name))
+  // A web port has a test request by HTTP, or the site file has selected it.
   const web: WebPort[] = fitting.filter(({ usual }) => (usual ?? scheme ?? service) !== undefined)
-  const others: WebPort[] = web.length === 1 ? web : web.filter(({ port }) => port === 80 || port === 443)
-  const isClear: boolean = new Set(others.map(({ vip }) => vip)).size === 1
-  return (proxied.length > 0 ? proxied : isClear ? others : []).map(port => {
+  const likely: WebPort[] = web.length === 1 ? web : web.filter(({ port }) => port === 80 || port === 443)
+  const isOneVip: boolean = new Set(likely.map(({ vip }) => vip)).size === 1
+  return (proxied.length > 0 ? proxied : isOneVip ? likely : []).map(port => {
     const known: OfferedWebsite | undefined = findWebsite(port.websites, name)
-    const usual = known?.protocol ?? port.usual?.protocol ?? (port.port === 80 ? 'http' : 'https')
+    const portProtocol = known?.protocol ?? port.usual?.protocol ?? (port.port === 80 ? 'http' : 'https')
     const pages: readonly WebsitePage[] =
       path === undefined && known?.pages.length
         ? known.pages
@@ -153,7 +161,7 @@ function offerListed(
     const website: OfferedWebsite = {
       names: [name],
       routes: [],
-      protocol: (scheme ?? usual) === 'http' ? 'http' : 'https',
+      protocol: (scheme ?? portProtocol) === 'http' ? 'http' : 'https',
       usesProxyHeader: known?.usesProxyHeader ?? port.usual?.usesProxyHeader,
       pages,
     }
@@ -161,7 +169,10 @@ function offerListed(
   })
 }
 
-/** Drops the plain HTTP requests of a website that has TLS. Its port without TLS usually redirects, or leads to the same pools. */
+/**
+ * Drops the plain HTTP requests of a website that has TLS on the same VIP: the plain port usually redirects.
+ * A discovered page stays if it leads to a pool that no request with TLS reaches.
+ */
 function preferTls(offers: readonly WebsiteOnPort[]): WebsiteOnPort[] {
   const identify = ({ port, name }: WebsiteOnPort): string => `${port.vip} ${name}`
   const secure = Map.groupBy(
@@ -169,11 +180,11 @@ function preferTls(offers: readonly WebsiteOnPort[]): WebsiteOnPort[] {
     identify,
   )
   return offers.flatMap(offer => {
-    const others: WebsiteOnPort[] | undefined = secure.get(identify(offer))
-    if (others === undefined || offer.website.protocol !== 'http') return offer
-    const asked = new Set(others.flatMap(({ website }) => website.pages.map(({ pool }) => pool)))
+    const tlsOffers: WebsiteOnPort[] | undefined = secure.get(identify(offer))
+    if (tlsOffers === undefined || offer.website.protocol !== 'http') return offer
+    const tlsPools = new Set(tlsOffers.flatMap(({ website }) => website.pages.map(({ pool }) => pool)))
     const pages: WebsitePage[] = offer.website.pages.filter(
-      ({ pool }) => pool !== undefined && !asked.has(pool),
+      ({ pool }) => pool !== undefined && !tlsPools.has(pool),
     )
     return pages.length === 0 || offer.isListed ? [] : { ...offer, website: { ...offer.website, pages } }
   })
@@ -183,15 +194,21 @@ function preferTls(offers: readonly WebsiteOnPort[]): WebsiteOnPort[] {
 function dropSharedPages(offers: readonly WebsiteOnPort[]): WebsiteOnPort[] {
   const seen = new Set<string>()
   return offers.map(offer => {
+    // The set only grows if the page is new. Each website keeps its `/`.
     const isNew = ({ path, pool }: WebsitePage): boolean =>
       path === '/' || seen.size < seen.add(`${offer.port.service} ${path} ${pool}`).size
     const pages: WebsitePage[] = offer.website.pages.filter(isNew)
-    const isNeeded: boolean = offer.isListed || (pages.length === 0 && offer.website.names.length > 0)
-    return isNeeded ? offer : { ...offer, website: { ...offer.website, pages } }
+    // A listed website keeps all its pages. So does a named one that would lose them all.
+    const keepsAll: boolean = offer.isListed || (pages.length === 0 && offer.website.names.length > 0)
+    return keepsAll ? offer : { ...offer, website: { ...offer.website, pages } }
   })
 }
 
-/** Plans a request to the VIP for each page of a website. A TLS website without a page only gets a handshake. */
+/**
+ * Plans a request to the VIP for each page of a website. A named TLS website without a page only gets a handshake.
+ * `kind` says how much a failure proves: always (`listed`), with a 5xx (`discovered`), or only after a success (`doubtful`).
+ * `isPaused`: the request is not sent, because its service (`isDown`) or its pool (`lostPools`) has an alarm of its own.
+ */
 function planPages(offer: WebsiteOnPort): PlannedVisit[] {
   const { name, port, website, isListed } = offer
   const { usual, isDown, lostPools, isCertain } = port
@@ -203,11 +220,13 @@ function planPages(offer: WebsiteOnPort): PlannedVisit[] {
       : [makeVisit(offer, { kind: 'doubtful', isPaused: isPaused || undefined })]
   }
   // Skip the page that the request of the service covers: the user has chosen its expected response.
-  const own: WebsitePage[] = pages.filter(
+  // For the host name of that request, a discovered `/` is skipped too.
+  const uncovered: WebsitePage[] = pages.filter(
     ({ path }) => usual?.name !== name || (path !== usual.path && (isListed || path !== '/')),
   )
-  return own.map(({ path, pool }) => {
+  return uncovered.map(({ path, pool }) => {
     // Only `/` with a pool must work. An application may have no page at another path, and a proxy may answer 503 on purpose.
+    // `isCertain`: the proxy on the VIP owner is known to have loaded this website.
     const isSure: boolean = isCertain && path === '/' && pool !== undefined
     const kind: WebsiteRequest['kind'] = isListed ? 'listed' : isSure ? 'discovered' : 'doubtful'
     const isPaused = isDown || lostPools.has(pool) || undefined
@@ -216,7 +235,7 @@ function planPages(offer: WebsiteOnPort): PlannedVisit[] {
 }
 
 /**
- * Plans the TLS handshakes with the standbys, which read their certificates.
+ * Plans the TLS handshakes with the reachable standbys, which read their certificates. A discovered name must exist there.
  * The test request of the service goes to the standbys too, so its host name needs no second one.
  */
 function planStandbys(offer: WebsiteOnPort): PlannedVisit[] {

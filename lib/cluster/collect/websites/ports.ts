@@ -56,14 +56,18 @@ export interface Standby {
   readonly names: ReadonlySet<string>
 }
 
-/** Lists the TCP ports of the VIPs, each with the websites of its proxy, its present failures, and its standbys. */
+/**
+ * Lists the TCP ports of the VIPs, each with the websites of its proxy, its present failures, and its standbys.
+ * The ports come from the test requests of the plan (`calls`), and from the services that the directors serve themselves.
+ * A view is what the agent of one host has reported. `holder` is the view of the VIP owner.
+ */
 export function listWebPorts(gathered: UntimedSnapshot, plan: ClusterPlan, site: Site): WebPort[] {
   const { layout, views, reports } = gathered
   const calls: ReadonlyMap<string, CheckCall> = indexCalls(plan)
   const index = new AddressIndex(layout)
   const requests = groupRequests(gathered, index)
-  const proxied: string[] = views.flatMap(({ services = [] }) => services.map(({ key }) => key))
-  return uniq([...calls.keys(), ...proxied]).flatMap((service): WebPort | [] => {
+  const localKeys: string[] = views.flatMap(({ services = [] }) => services.map(({ key }) => key))
+  return uniq([...calls.keys(), ...localKeys]).flatMap((service): WebPort | [] => {
     const { host: vip = '', port } = parseEndpoint(service.replace(/^TCP /, '')) ?? {}
     // Only known VIPs count, because an agent must not be able to choose the target of a request.
     if (!service.startsWith('TCP ') || port === undefined || !index.isVip(vip)) return []
@@ -73,18 +77,23 @@ export function listWebPorts(gathered: UntimedSnapshot, plan: ClusterPlan, site:
       isVipOwner(view) ? 'holders' : 'others',
     )
     const [holder] = holders
+    // If the VIP owner reports no proxy, that of another director stands in for it.
     const proxy = [...holders, ...others].map(each => findProxy(each, service)).find(Boolean)
     const websites: OfferedWebsite[] = listOffered(proxy, service)
     const usual: UsualRequest | undefined = readUsual(calls.get(service))
+    // The failures of the test request of the service. A bad certificate does not count: other websites have their own.
+    // `values.reason` is the id of the rule behind a summarizing problem, such as that of most failed connections.
     const requestFailures: SentProblem[] = (requests.get(index.findServices(service)[0]?.key ?? '') ?? [])
       .flatMap(({ problems }) => problems)
       .filter(
         ({ state, rule, values }) => state === 'CRITICAL' && !hasTrait(values?.reason ?? rule, 'certificate'),
       )
-    const isSilent = ({ rule, values }: SentProblem): boolean =>
+    // `isConnected`: the connection has opened, and only the response is missing.
+    const hasNoConnection = ({ rule, values }: SentProblem): boolean =>
       hasTrait(values?.reason ?? rule, 'no connection') && values?.isConnected !== true
     const isFailureOnVipOwner = ({ state, about, values }: SentProblem): boolean =>
       state === 'CRITICAL' && values?.role === 'holder' && about?.services?.includes(service) === true
+    // The check of the VIP owner itself reports a CRITICAL problem of this service.
     const isBroken: boolean = reports.some(
       report => report.host === holder?.host && report.problems.some(isFailureOnVipOwner),
     )
@@ -97,8 +106,10 @@ export function listWebPorts(gathered: UntimedSnapshot, plan: ClusterPlan, site:
       missing: listMissing(websites, others, service),
       namePatterns: proxy?.namePatterns ?? [],
       isCertain: holder !== undefined && proxy === findProxy(holder, service) && !proxy?.isEdited,
+      // Behind a proxy, an error may concern only one website, so the request must have got no connection.
+      // The report of the VIP owner counts unless a test request contradicts it.
       isDown:
-        requestFailures.some(each => proxy === undefined || isSilent(each)) ||
+        requestFailures.some(each => proxy === undefined || hasNoConnection(each)) ||
         (isBroken && (!calls.has(service) || requestFailures.length > 0)),
       lostPools: new Set([
         ...namesOf(emptyPools),
@@ -119,11 +130,12 @@ function nameGeneration(view: HostView, service: string): string {
 
 function listOffered(proxy: SentProgram | undefined, service: string): OfferedWebsite[] {
   return (proxy?.websites ?? []).flatMap(({ names, routes, isDefault, access = [] }) => {
-    const own: WebsiteAccess | undefined = access.find(each => each.service === service)
-    return own === undefined ? [] : { ...own, names, routes, isDefault }
+    const ofService: WebsiteAccess | undefined = access.find(each => each.service === service)
+    return ofService === undefined ? [] : { ...ofService, names, routes, isDefault }
   })
 }
 
+/** Returns the websites of the other directors, with only the names that `websites` lacks. */
 function listMissing(
   websites: readonly OfferedWebsite[],
   others: readonly HostView[],
@@ -171,7 +183,10 @@ function listAskedPool(websites: readonly OfferedWebsite[], usual: UsualRequest 
   return pool === undefined ? [] : [pool]
 }
 
-/** Describes a standby as a target for requests. It skips one whose proxy does not run, which other problems and remarks cover. */
+/**
+ * Describes a standby as a target for requests. It skips one whose proxy does not run, which other problems and remarks cover.
+ * The socket `open` listens on all addresses, and `VIP only` does not.
+ */
 function describeStandby(
   view: HostView,
   service: string,
@@ -181,6 +196,7 @@ function describeStandby(
   const { socket } = view.services?.find(({ key }) => key === service) ?? {}
   const host = hosts.find(({ name, kind }) => kind === 'director' && name === view.host)
   if (host === undefined || (socket !== 'open' && socket !== 'VIP only')) return []
+  // The test request of the service was also sent to this director, but no response has reached the monitoring host (`direct`).
   const isFiltered: boolean =
     host.local?.requests.some(({ key }) => key === service) === true &&
     !direct.some(each => each.host === host.name && each.key === service && each.from === 'monitoring host')

@@ -1,6 +1,8 @@
 /**
- * Sends the test requests to the websites that are due, and saves all responses for the next run.
+ * Sends the test requests (visits) to the websites that are due, and saves all responses for the next run.
  * So the cost of a run hardly depends on the number of websites.
+ * ratePage() calls a failure `bad` if it alarms, and `unproven` if the proxy may refuse the monitoring host on purpose.
+ * The kind `listed` is a URL of the site file. A request without `path` is a mere TLS handshake.
  */
 
 import { formatEndpoint } from '@lvs/host/addresses'
@@ -66,8 +68,10 @@ export async function askWebsites(
     probes,
     storedAnswersSchema,
   )
-  // Another node may have seen a failure since the last good response on this one.
+  // With several monitoring nodes, another one hands over its responses. They come last and win, because that node may have
+  // seen a failure since the last good response on this one.
   const known = [...((await file.load()) ?? []), ...unpackHandover(options.handover?.packed).answers]
+  // The time of the last --confirm-repair. It accepts a certificate that has lost its name or its trust before.
   const { confirmed = 0 } = gathered.occurrences ?? {}
   // However long a pause is, a website that has failed must not start again as a new one.
   const isKept = (answer: WebsiteAnswer): boolean =>
@@ -77,19 +81,19 @@ export async function askWebsites(
       .filter(([, answer]) => isKept(answer))
       .map(([key, answer]) => [key, acceptCertificate(answer, confirmed)]),
   )
-  // A website that has worked is still tested while any director has it.
+  // `missing`: the proxy in use lacks these websites. One that has worked is still tested while any director has it.
   const provenElsewhere: PlannedVisit[] = missing.filter(
     ({ visit }) => answers.get(identifyVisit(visit))?.isProven,
   )
   const planned: PlannedVisit[] = [...offered, ...provenElsewhere].slice(0, clusterLimits.visits)
   const began: number = deadline.today()
-  const failed: Unreached[] = await sendDue(planned, answers, context)
+  const unreached: Unreached[] = await sendDue(planned, answers, context)
   if (answers.values().some(({ time }) => time >= began))
     await file.save([...answers].slice(-2 * clusterLimits.visits))
   return {
     ...rest,
     visits: planned.map(visit => addAnswer(visit, answers).visit),
-    unreached: [...rest.unreached, ...failed],
+    unreached: [...rest.unreached, ...unreached],
   }
 }
 
@@ -102,7 +106,8 @@ function addAnswer(planned: PlannedVisit, answers: Answers): PlannedVisit {
 }
 
 /**
- * Sends the requests that are due, and adds their responses to `answers`.
+ * Sends the requests that are due, the oldest first, and adds their responses to `answers`. Returns what it could not reach.
+ * A request is always due if its response alarms (`isBad`), and never while its pool or service has an alarm (`isPaused`).
  * Each port has a budget of its own, so that a closed one does not use up that of the others.
  */
 async function sendDue(
@@ -121,11 +126,12 @@ async function sendDue(
   const isBad = ({ visit }: PlannedVisit): boolean => isBadVisit(visit)
   const due: PlannedVisit[] = all
     .filter(visit => isBad(visit) || isDue(visit.visit, now, isService(context.options)))
-    .flatMap(visit => spareRefused(visit, now))
+    .flatMap(visit => suspendRefused(visit, now))
     .toSorted(orderBy(({ visit }) => visit.answer?.time ?? 0))
   const byPort = Map.groupBy(due, ({ address, visit }) => `${address} ${visit.port}`)
-  const size: number = Math.min(budget.ofPort, Math.ceil(budget.ofAll / byPort.size))
+  const maxOfPort: number = Math.min(budget.ofPort, Math.ceil(budget.ofAll / byPort.size))
   const unreached = new Map<string, Unreached>()
+  // Returns true if the new response does not alarm.
   const send = async (visit: PlannedVisit): Promise<boolean> => {
     const { service, standby } = visit.visit
     const sent = await sendVisit(visit, context)
@@ -137,11 +143,13 @@ async function sendDue(
   }
   await runInTurns([...byPort.values()], async visits => {
     const { bad = [], good = [] } = Object.groupBy(visits, each => (isBad(each) ? 'bad' : 'good'))
-    const first: PlannedVisit[] = bad.splice(0, size)
-    const others: PlannedVisit[] = good.slice(0, Math.max(size - first.length, size / 2))
-    let areGood: boolean[] = (await runInTurns([...first, ...others], send)).slice(0, first.length)
+    // The bad requests come first, but the others always get at least half a budget.
+    const firstBad: PlannedVisit[] = bad.splice(0, maxOfPort)
+    const others: PlannedVisit[] = good.slice(0, Math.max(maxOfPort - firstBad.length, maxOfPort / 2))
+    let areGood: boolean[] = (await runInTurns([...firstBad, ...others], send)).slice(0, firstBad.length)
     // While the failed websites recover, continue beyond the budget: an alarm about many must end when their fault does.
-    while (bad.length > 0 && areGood.every(Boolean)) areGood = await runInTurns(bad.splice(0, size), send)
+    while (bad.length > 0 && areGood.every(Boolean))
+      areGood = await runInTurns(bad.splice(0, maxOfPort), send)
   })
   return [...unreached.values()]
 }
@@ -155,6 +163,7 @@ function isDue(visit: WebsiteRequest, now: number, isRepeated: boolean): boolean
   if (answer === undefined || kind === 'listed' || !isRepeated || answer.generation !== generation)
     return true
   const interval: number = intervals[path === undefined ? 'certificate' : 'page']
+  // `page` has the time of the last whole request, if only the handshake was repeated since.
   return now - answer.time >= interval || now - (answer.page ?? answer).time >= hourMs
 }
 
@@ -162,19 +171,24 @@ function isDue(visit: WebsiteRequest, now: number, isRepeated: boolean): boolean
  * Suspends a request for an hour after a 4xx or an unproven failure, because it may get the monitoring host banned.
  * Meanwhile, only the TLS handshake is repeated (`url: undefined`), if that has worked or the certificate has a problem.
  */
-function spareRefused(planned: PlannedVisit, now: number): PlannedVisit | [] {
+function suspendRefused(planned: PlannedVisit, now: number): PlannedVisit | [] {
   const { visit, usesTls } = planned
   const { answer, kind } = visit
   if (kind === 'listed' || answer === undefined) return planned
-  const refused = ratePage(visit) === 'unproven' ? (answer.page ?? answer).time : answer.rejected
-  if (refused === undefined || now - refused >= hourMs) return planned
+  // The time of the refusal. `rejected` is that of a 4xx, and `page` that of the last whole request before mere handshakes.
+  const refusedAt = ratePage(visit) === 'unproven' ? (answer.page ?? answer).time : answer.rejected
+  if (refusedAt === undefined || now - refusedAt >= hourMs) return planned
   // Without a status, the server may have refused the handshake itself.
   const isNeeded: boolean =
     answer.status !== undefined || isExpiring(answer, now) || findCertificateLoss(visit) !== undefined
   return usesTls && isNeeded ? { ...planned, url: undefined } : []
 }
 
-/** Merges a new response with the earlier one. If only the handshake was repeated, the earlier status stays. */
+/**
+ * Merges a new response with the earlier one. If only the handshake was repeated (a `path` without `url`), the status stays.
+ * `named` and `trusted` are the last times at which the certificate fitted the name (not `isForeign`), and was trusted.
+ * `isProven`: a response has been good or bad, so each later failure counts. `hasWorked`: a status has once been below 400.
+ */
 function joinAnswers({ visit, url }: PlannedVisit, sent: WebsiteAnswer): WebsiteAnswer {
   const { path, generation, answer: earlier } = visit
   const { status = 0, time, certificate } = sent
@@ -185,6 +199,7 @@ function joinAnswers({ visit, url }: PlannedVisit, sent: WebsiteAnswer): Website
   }
   if (url === undefined && path !== undefined && earlier !== undefined) {
     const page = earlier.page ?? { time: earlier.rejected ?? earlier.time, generation: earlier.generation }
+    // A handshake does not end the failure of a page. After a 4xx there is none, so the result of the handshake counts.
     const { failure } = earlier.rejected === undefined ? earlier : sent
     return { ...earlier, ...common, time, certificate, failure, page }
   }
@@ -217,7 +232,7 @@ type Head = Partial<Pick<HttpReply, 'status' | 'headers'>>
 const noTime: Failure = failure('timeout', 'no time was left')
 
 /**
- * Sends the test request for a website.
+ * Sends the test request for a website. It repeats a bad 5xx or a bad failure without a status, while the tries are quick.
  * Returns a failure if nothing was learnt about the website, for example without a connection.
  */
 async function sendVisit(planned: PlannedVisit, context: Context): Promise<Outcome<WebsiteAnswer>> {
@@ -249,7 +264,7 @@ async function sendOnce(
     isHttp: url !== undefined || undefined,
     onOpen: timer.stop,
   }
-  const own = withinSeconds(seconds, { ...deadline, signal })
+  const requestDeadline = withinSeconds(seconds, { ...deadline, signal })
   const headers = [
     ['Host', formatEndpoint(visit.name, undefined)],
     ['User-Agent', 'check_lvs_cluster (nagios-plugins-lvs)'],
@@ -258,8 +273,8 @@ async function sendOnce(
   const readBody: boolean = url === '/'
   const reply: Outcome<{ connection: ConnectionFacts } & Head> =
     url === undefined
-      ? await probes.tcp({ target }, own)
-      : await probes.http({ target, method: 'GET', path: url, headers, readBody, maxBody }, own)
+      ? await probes.tcp({ target }, requestDeadline)
+      : await probes.http({ target, method: 'GET', path: url, headers, readBody, maxBody }, requestDeadline)
   timer.stop()
   signal.abort()
   const { connection } = reply.ok ? reply.value : reply
@@ -272,6 +287,7 @@ async function sendOnce(
   if (reply.ok) return success({ ...common, status: reply.value.status })
   if (reply.kind === 'over-limit') return { ...reply, text: `${visit.name}: ${reply.text}` }
   if (connection === undefined) return reply.kind === 'timeout' ? failure('timeout', 'no connection') : reply
+  // A timeout only counts against the website if it has had the whole time.
   if (reply.kind === 'timeout' && seconds < maxWaitSeconds) return noTime
   return success({ ...common, failure: shorten(clean(reply.text), 200) })
 }
@@ -283,9 +299,9 @@ async function sendOnce(
 function isLoop({ visit, url, usesTls }: PlannedVisit, { status = 0, headers = [] }: Head): boolean {
   const location: string | undefined = headers.find(([name]) => name === 'location')?.[1]
   if (status < 300 || status >= 400 || location === undefined) return false
-  const own: URL | null = URL.parse(`${usesTls ? 'https' : 'http'}://${visit.name}:${visit.port}${url}`)
+  const requested: URL | null = URL.parse(`${usesTls ? 'https' : 'http'}://${visit.name}:${visit.port}${url}`)
   const hasCookie: boolean = headers.some(([name]) => name === 'set-cookie')
-  return !hasCookie && own !== null && URL.parse(location, own.href)?.href === own.href
+  return !hasCookie && requested !== null && URL.parse(location, requested.href)?.href === requested.href
 }
 
 function describeCertificate(tls: TlsFacts, name: string): WebsiteAnswer['certificate'] {
@@ -294,14 +310,14 @@ function describeCertificate(tls: TlsFacts, name: string): WebsiteAnswer['certif
   if (!Number.isFinite(start + end)) return undefined
   const names: string[] = (tls.names.length > 0 ? tls.names : [tls.subject]).map(each => each.toLowerCase())
   // `tls.names` is cut off after 50 names, so a full list may lack this one.
-  const isOwn: boolean =
+  const fitsName: boolean =
     names.length >= 50 || names.includes(name) || names.includes(name.replace(/^[^.]*/, '*'))
   return {
     subject: shorten(clean(subject), 64),
     start,
     end,
     issuer: tls.expiringIssuer?.kind,
-    isForeign: !isOwn || undefined,
+    isForeign: !fitsName || undefined,
     problem: tls.problem && shorten(clean(tls.problem), 200),
   }
 }
