@@ -19,7 +19,7 @@ import { type SettingsWatch, saveSentSettings, watchSettings } from './settings/
 /**
  * Runs the checks of this host and builds the response. The response also has the settings of the host and the output of
  * each check, and on a director its description and the results of its own services. So one request is enough.
- * The text to print is in `description` of the returned snapshot.
+ * These two are extra calls: ssh names them with --with. The text to print is in `description` of the returned snapshot.
  */
 export async function answerAll(options: ClusterOptions, caller: Context): Promise<Snapshot> {
   const gaps: Gap[] = []
@@ -27,6 +27,7 @@ export async function answerAll(options: ClusterOptions, caller: Context): Promi
   const watch: SettingsWatch = watchSettings(gapNoting)
   const context: Context = { ...gapNoting, probes: watch.probes }
   const { probes, deadline } = context
+  // The command line, exit code and output of each check, for the services with --relay. The first entry shows the version.
   const outputs: Output[] = [[versionCall, exitCodes.UNKNOWN, `${versionCall[0]} ${version}\n`]]
   // The output of check_vip_service, or of a call with a URL (-u), is not sent: its arguments may contain secrets.
   const onResult: Context['onResult'] = (words, { exitCode, stdout }) =>
@@ -42,7 +43,7 @@ export async function answerAll(options: ClusterOptions, caller: Context): Promi
     return { ...(await gatherOwnHost(given, { ...context, ...more })), began, ended: deadline.today() }
   }
   // An extra call of check_lvs_director asks for the description of this director. Any other one checks its own services.
-  const answer = async (call: string): Promise<MoreAnswers> => {
+  const answerExtraCall = async (call: string): Promise<MoreAnswers> => {
     if (splitWords(call)[0] !== 'check_lvs_director')
       return { services: writeAnswer(await gather({ ...options, call: [call], since: undefined })) }
     const { describeSelf } = await import('./describe/describe-self.ts')
@@ -50,13 +51,13 @@ export async function answerAll(options: ClusterOptions, caller: Context): Promi
   }
   const running: Promise<Snapshot> = gather(options, { onResult, onChecked: watch.onChecked })
   const isNrpe: boolean = probes.environment('NRPE_PROGRAMVERSION').ok
-  const calls = isNrpe ? await findInNrpe(options.call, probes) : options.with
+  const extraCalls = isNrpe ? await findInNrpe(options.call, probes) : options.with
   // The extra calls wait a moment, so that check_vip_conflict can send its requests first.
-  if (calls.length > 0) await waitUntilIdle(headStartMs, running, deadline)
+  if (extraCalls.length > 0) await waitUntilIdle(headStartMs, running, deadline)
   // A failed extra part must not cost the results.
   // The monitoring host requests a missing part separately, and then sees the error.
-  const more = calls.map(call =>
-    waitAtMost(secondsLeft(deadline) * 1000 + 100, answer(call)).catch(() => ({})),
+  const more = extraCalls.map(call =>
+    waitAtMost(secondsLeft(deadline) * 1000 + 100, answerExtraCall(call)).catch(() => ({})),
   )
   const [snapshot, ...added] = await Promise.all([running, ...more])
   const all: MoreAnswers = Object.assign({}, ...added, { outputs: renderFacts(outputs) })

@@ -28,10 +28,12 @@ interface TrackerLogEvidence extends TrackingLog {
  */
 export function findElectionStates(facts: LocalDirectorFacts): Map<string, InstanceElectionState> {
   const instances = facts.expected.ok ? facts.expected.value.instances : []
+  // With 0, an edit counts at once: it gets no time to wait for its reload.
   if (instances.length > maxInstances || findLoaded(facts, 0) !== 'yes') return new Map()
   const logged = readLogged(facts)
   return new Map(
     instances.flatMap(({ name, candidate }) =>
+      // `candidate` has the settings for the election. An instance with too many trackers lacks it.
       candidate === undefined ? [] : [[name, findElectionState(name, candidate, logged)] as const],
     ),
   )
@@ -40,6 +42,7 @@ export function findElectionStates(facts: LocalDirectorFacts): Map<string, Insta
 function readLogged(facts: LocalDirectorFacts): TrackerLogEvidence {
   const log = valueIfOk(facts.log)
   const { tracking = { scripts: [], processes: [], priorities: [], refused: [] }, instances = [] } = log ?? {}
+  // `knowsKeepalived`: the log has lines of keepalived. `completeSince`: it has all of them from this time on.
   const since = log?.knowsKeepalived === true && log.tracking !== undefined ? log.completeSince : undefined
   // The log is complete if it reaches back to the start of keepalived. Its times are only exact to a second, so 2 s are allowed.
   const isComplete =
@@ -53,23 +56,25 @@ function findElectionState(
   logged: TrackerLogEvidence,
 ): InstanceElectionState {
   const change = logged.priorities.find(({ instance }) => instance === name)
+  // keepalived logs each priority that differs from the configured one. So without a change, a complete log proves the latter.
   const effectivePriority = change?.to ?? (logged.isComplete ? candidate.priority : undefined)
   const trackers = candidate.trackers.map(tracker => ({ ...tracker, ...findState(tracker, logged) }))
   const hasFallen = change !== undefined && change.to < change.from
   const last = logged.instances.find(({ instance }) => instance === name)?.last
-  const began = last?.to === 'MASTER' ? last.time : undefined
+  const masterSince = last?.to === 'MASTER' ? last.time : undefined
   return {
     ...candidate,
     effectivePriority,
     trackers: inferUnloggedTracker({ ...candidate, trackers, effectivePriority }, hasFallen),
     notify: notify && {
       ...notify,
-      seconds: began && Math.max(0, Math.round((logged.now - began) / 1000)),
-      refusal: findRefusal(notify.program, began ?? logged.now, logged),
+      seconds: masterSince && Math.max(0, Math.round((logged.now - masterSince) / 1000)),
+      refusal: findRefusal(notify.program, masterSince ?? logged.now, logged),
     },
   }
 }
 
+/** Returns the state of a tracker from the log, which only shows that of scripts and processes. */
 function findState(
   { kind, name, program, interval = 1, isReversed, ignoredFor }: Tracker,
   logged: TrackerLogEvidence,
@@ -88,6 +93,7 @@ function findState(
   // `skipped` is when keepalived last skipped a run, because the one before had not ended.
   const { fails, exitCode, skipped = 0 } = findNamed(logged.scripts, name) ?? {}
   if (fails) return { state: 'fails' }
+  // The last run has failed, but fewer than `fall` have.
   if (exitCode) return { state: 'begins to fail' }
   if (skipped > lately) return { state: 'hangs' }
   return { state: fails === undefined && exitCode === undefined ? 'unknown' : 'succeeds' }
@@ -95,7 +101,7 @@ function findState(
 
 /**
  * Returns why keepalived does not run a script, if the log shows a reason.
- * @param since keepalived keeps trying to start a program, so an error before this time is over
+ * @param since keepalived keeps trying a program that it `cannot start`, so such an error over 2 s before this time has ended
  */
 function findRefusal(
   program: string | undefined,
@@ -109,18 +115,20 @@ function findRefusal(
 }
 
 /**
- * Infers the state of the only unknown tracker from the effective priority.
+ * Infers the state of the only unknown tracker with a weight: it fails if the other trackers do not explain a low priority.
  * keepalived logs neither the content of a tracked file, nor a process that is missing from the start.
+ * Scripts, which it does log, and trackers with `reverse` stay unknown.
+ * @param hasFallen the last change has lowered the priority
  */
-function inferUnloggedTracker(standing: InstanceElectionState, hasFallen: boolean): readonly TrackerState[] {
-  const { trackers, effectivePriority } = standing
-  const open = trackers.filter(
+function inferUnloggedTracker(election: InstanceElectionState, hasFallen: boolean): readonly TrackerState[] {
+  const { trackers, effectivePriority } = election
+  const unknown = trackers.filter(
     ({ state, weight, ignoredFor }) => state === 'unknown' && weight !== 0 && !ignoredFor,
   )
-  const [only] = open
-  if (only === undefined || open.length > 1 || effectivePriority === undefined) return trackers
+  const [only] = unknown
+  if (only === undefined || unknown.length > 1 || effectivePriority === undefined) return trackers
   if (only.kind === 'script' || only.isReversed) return trackers
-  const expected = findPriority(standing, ({ state }) => state === 'fails')
+  const expected = findPriority(election, ({ state }) => state === 'fails')
   // A file with a positive weight may report a failure by returning to 0.
   const isDoubtful = only.kind === 'file' && hasFallen
   const state = effectivePriority < expected ? 'fails' : isDoubtful ? 'unknown' : 'succeeds'

@@ -67,6 +67,7 @@ const reloads: Readonly<Record<Reload['kind'], string>> = {
 
 /** Returns the events in a log. Causes come before their effects, because a log may be exact only to a second. */
 export function listLogged(lines: readonly LogLine[]): LogEvent[] {
+  // BACKUP as the first role after a start or a reload (`initial`) is no event.
   const roles = findTransitions(lines).flatMap(({ time, instance, to, initial }) =>
     time === undefined || (initial && to === 'BACKUP')
       ? []
@@ -88,6 +89,7 @@ function listChanges(line: LogLine): LogEvent[] {
   })
 }
 
+/** Drops each event that repeats the previous one about its subject within `repeatWindowMs`. All notes count as one subject. */
 function withoutRepeats(events: readonly LogEvent[]): LogEvent[] {
   const last = new Map<string, LogEvent>()
   return events.filter(event => {
@@ -129,9 +131,10 @@ export function describePast(
     return isDisruption ? { ...cause, seconds: ago(time), ended: ago(end?.time ?? now) } : []
   })
   const isStopped = keepalived.ok && keepalived.value.running === undefined
-  // The log does not show when keepalived was killed.
+  // The idle time only counts if the log and the process agree on whether keepalived runs: the log does not show a kill.
   const isCurrent = idle !== undefined && isStopped === (idle.last.to === 'stopped')
   return {
+    // The instances share `maxDisruptions`. Each gets at least three, and at most half.
     upsets: disruptions.slice(-Math.max(3, Math.floor(maxDisruptions / Math.max(2, instances.length)))),
     idle: isCurrent
       ? {
@@ -144,6 +147,10 @@ export function describePast(
   }
 }
 
+/**
+ * Returns when and how the instance became MASTER, or undefined if its last logged role is another one.
+ * Without any logged role, it has had its present one since before the log. `isFirstMaster`: it won the first election.
+ */
 function describeTakeover(
   log: InstanceLog | undefined,
   completeSince: number | undefined,

@@ -1,4 +1,8 @@
-/** Reads the settings, connections and counters of IPVS from the kernel, for the response of a director's agent. */
+/**
+ * Reads the settings, connections and counters of IPVS from the kernel, for the response of a director's agent.
+ * It builds on the facts of check_ipvs_drift: `table` is the IPVS table, and `expected` its keepalived.conf.
+ * `table.saved` marks a table from a file, which says nothing about this kernel.
+ */
 
 import { connectionList } from '@lvs/balancers/ipvs'
 import { type NoteSource, reportSource } from '@lvs/balancers/pools'
@@ -90,7 +94,6 @@ export async function describeKernel(
   own: IpvsKernelState,
   probes: Probes,
 ): Promise<SimulatedIpvsState | undefined> {
-  // A table from a file (`saved`) says nothing about this kernel.
   if (!table.ok || !expected.ok || table.value.saved || table.value.noModule) return undefined
   const { pid, source, services } = table.value
   const isElsewhere = isTableElsewhere(expected.value, director)
@@ -115,17 +118,22 @@ function isTableElsewhere({ global }: ExpectedTableFacts, director: LocalDirecto
 
 const unknownState: IpvsKernelState = { settings: {} }
 
+/**
+ * Returns the open connections of each real server, and the fingerprints of each virtual server. It omits those without either.
+ */
 function listLoads(
   services: readonly TableService[],
   prints: readonly ConnectionFingerprint[],
 ): VirtualServerConnections[] {
   const keys = new Set(services.map(({ service }) => formatService(service)))
-  // An entry has the address that the client has used, but not its firewall mark.
+  // An entry has the address that the client has used, but not its firewall mark. So its real server stands for the first mark
+  // that has this server.
   const marks = services.filter(({ service }) => service.kind === 'fwmark').toReversed()
   const byServer = new Map(
     marks.flatMap(({ service, servers }) => servers.map(({ address }) => [address, formatService(service)])),
   )
   const byKey = Map.groupBy(prints, ({ virtual, server }) => {
+    // A virtual server with port 0 gets all ports.
     const direct = [`TCP ${virtual}`, `TCP ${virtual.replace(/\d+$/, '0')}`].find(key => keys.has(key))
     return direct ?? byServer.get(server)
   })
@@ -184,6 +192,7 @@ export async function gatherTraffic(
   return undefinedIfEmpty(all)
 }
 
+/** The time limit for ipvsadm. */
 const counterSeconds = 2
 
 /**
@@ -196,7 +205,7 @@ export async function gatherCounters(
   mayUseSudo: boolean,
   { probes, deadline }: Context,
 ): Promise<HostView['counters']> {
-  // ipvsadm would load the module, and it only sees its own network namespace.
+  // ipvsadm would load the module, so it only runs if the table has services. It only sees its own network namespace.
   if (!table.ok || !expected.ok || table.value.saved || table.value.services.length === 0) return undefined
   if (isTableElsewhere(expected.value, director) || secondsLeft(deadline) < counterSeconds) return undefined
   if (!mayUseSudo && !(await hasNetAdmin(probes))) return undefined
@@ -204,12 +213,12 @@ export async function gatherCounters(
   if (counters === undefined) return undefined
   return table.value.services.flatMap(({ service, servers }) => {
     const key = formatService(service)
-    const own = counters.get(key)
-    if (own === undefined) return []
+    const serviceCounters = counters.get(key)
+    if (serviceCounters === undefined) return []
     const connections = servers.map(
-      ({ address, port }) => own.connections.get(formatEndpoint(address, port)) ?? null,
+      ({ address, port }) => serviceCounters.connections.get(formatEndpoint(address, port)) ?? null,
     )
-    return { key, traffic: own.traffic, connections }
+    return { key, traffic: serviceCounters.traffic, connections }
   })
 }
 

@@ -47,6 +47,7 @@ export function readOwnNrpeLines(probes: Probes): Promise<NrpeLine[]> {
   })
 }
 
+/** Lists the files *.cfg in a directory and below it. Each other name that is not hidden is tried as a directory. */
 async function list(directory: string, probes: Probes): Promise<string[]> {
   const names = await listNames(directory, nameLimit, probes)
   const entries = names.map(name => join(directory, name))
@@ -81,7 +82,10 @@ export function readAgentCalls(line: string | undefined): string[] | undefined {
   return line === undefined ? undefined : splitWords(line).filter((_, at, all) => all[at - 1] === '--call')
 }
 
-/** Returns the checks that the agent runs on this host. The list is empty if they are unknown. */
+/**
+ * Returns the checks that the agent runs on this host: those of its NRPE commands, or else the usual ones of a director.
+ * The list is empty if the host has neither keepalived nor its file.
+ */
 export async function findCalls(
   commands: NrpeConfig['commands'],
   checks: readonly string[],

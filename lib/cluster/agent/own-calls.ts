@@ -25,22 +25,29 @@ type Calls = readonly (readonly string[])[]
 
 const withoutKeepalived: readonly string[] = ['check_lvs_director', 'check_ipvs_drift', 'check_vip_conflict']
 
-/** The checks of this host: those of its NRPE agent, or else the usual ones for a director or a real server. */
+/**
+ * Returns the checks of this host: those of its NRPE agent, and the usual ones for a director or a real server that these lack.
+ * @param hasNoKeepalived the user has given --no-keepalived
+ */
 export async function findOwnCalls(context: Context, hasNoKeepalived = false): Promise<Calls> {
   const { checks, probes } = context
   if (hasNoKeepalived) return withoutKeepalived.map(check => [check, '--no-keepalived'])
   const { commands } = await readNrpe(probes)
   // The sample file has commands for all kinds of hosts, under the names of the checks.
-  const own = Object.entries(commands).filter(
+  const commandsInUse = Object.entries(commands).filter(
     ([name, line]) => !(Object.hasOwn(checks, name) && isSample(line, name)),
   )
-  const calls = listCalls(Object.fromEntries(own), Object.keys(checks))
+  const calls = listCalls(Object.fromEntries(commandsInUse), Object.keys(checks))
   // The names of generated commands begin with `lvs_`. They are complete, so no usual check is added.
-  if (own.some(([name]) => name.startsWith('lvs_')) && calls.length > 0) return calls
+  if (commandsInUse.some(([name]) => name.startsWith('lvs_')) && calls.length > 0) return calls
   const usual = await chooseUsualCalls(context)
   return [...calls, ...usual.filter(([check]) => !calls.some(([name]) => name === check))]
 }
 
+/**
+ * Chooses by keepalived.conf if that is readable. An unreadable file, or keepalived without a file, means a director.
+ * So do virtual servers in IPVS or in a rules file. Any other host may be a real server.
+ */
 async function chooseUsualCalls(context: Context): Promise<Calls> {
   const { probes, deadline } = context
   const located = await locateConfig({}, probes)
@@ -73,23 +80,26 @@ async function chooseByConfig(
 ): Promise<Calls> {
   const { instances, virtualServers } = model
   const addresses = await readLocalAddresses('/proc/net', probes)
-  const own = new Set(valueIfOk(addresses) ?? [])
+  const ownAddresses = new Set(valueIfOk(addresses) ?? [])
   // Many files name a sorry server on the loopback that nobody runs. The plan of a cluster skips it too.
-  const isOwnSorry = (address = ''): boolean => own.has(address) && !isLoopbackAddress(address)
+  const isOwnSorry = (address = ''): boolean => ownAddresses.has(address) && !isLoopbackAddress(address)
   const isRealServer = virtualServers.some(
     ({ realServers, sorryServer }) =>
-      realServers.some(({ address }) => own.has(address)) || isOwnSorry(sorryServer?.address),
+      realServers.some(({ address }) => ownAddresses.has(address)) || isOwnSorry(sorryServer?.address),
   )
   const { path, source, configId, running } = location
   const id = configId === undefined ? [] : ['--config-id', configId]
   const asRealServer = isRealServer ? [['check_lvs_realserver', '--config', source, ...id]] : []
+  // Without any keepalived, the file is only a copy on a real server.
   if (isRealServer && !hasKeepalived(location) && !(await probes.findProgram('keepalived')).ok)
     return asRealServer
   const others = await listOtherServers({ model, running }, probes, deadline)
   const needless = [
+    // A director with only VRRP has no IPVS table to compare.
     virtualServers.length + others.length === 0 && instances.length > 0 && 'check_ipvs_drift',
+    // The file names no VIP that could be in conflict.
     instances.length === 0 && listVipsWithoutVrrp(model) === undefined && 'check_vip_conflict',
-    // Its requests would leave from the wrong network namespace.
+    // keepalived runs in another network namespace, so the requests of the check would leave from the wrong one.
     running?.network === 'other' && 'check_vip_conflict',
   ]
   return [...listCallsOfDirector(path).filter(([check = '']) => !needless.includes(check)), ...asRealServer]

@@ -1,6 +1,7 @@
 /**
- * Runs the checks of this host, and builds from their facts the view of it (instances, IPVS table, traffic) that the cluster
- * model needs.
+ * Runs the checks of this host, and builds from their facts its view (instances, IPVS table, traffic) for the cluster model.
+ * In the facts of a check, `local` is what it has read on this host, and `expected` what keepalived.conf or its options demand.
+ * `running.network === 'other'`: keepalived runs in another network namespace, so /proc/net does not show its addresses.
  */
 
 import { connectionList } from '@lvs/balancers/ipvs'
@@ -64,7 +65,8 @@ const noRoleFailure = describeFailure(
 
 /**
  * Runs the checks in `options.call`, or else the usual ones of this host. Returns a snapshot with their reports and one view.
- * `options.agent` is true if the monitoring host has asked, and false for a run on the host itself.
+ * It first samples the addresses, connections and TCP counters, to compare them after the checks. Then it judges the systemd
+ * units and the resources. `options.agent` is true if the monitoring host has asked, and false for a run on the host itself.
  */
 export async function gatherOwnHost(options: ClusterOptions, context: Context): Promise<UntimedSnapshot> {
   const { probes, deadline } = context
@@ -74,14 +76,15 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
       ? options.call.map(splitWords)
       : await findOwnCalls(context, options['no-keepalived'])
   if (calls.length === 0) return { problem: noRoleFailure, layout: emptyLayout(host), reports: [], views: [] }
-  const before = await readLocalAddresses('/proc/net', probes)
+  const addressesBefore = await readLocalAddresses('/proc/net', probes)
   // The connections are read before the checks, so that two directors are comparable: their agents start at the same moment.
   const hasTable = calls.some(([check]) => check === 'check_ipvs_drift')
   const firstKernelReading = hasTable
     ? { ...(await readKernel(undefined, probes)), time: deadline.today() }
     : undefined
+  // The agent of a director checks its own services in an extra call. The main call measures the TCP segments.
   const isForServices: boolean = calls.every(call => call.includes('--local-service'))
-  // The check reads the proxies in the same moment, so this costs nothing.
+  // That check reads the proxies in the same moment, so this costs nothing.
   const proxies = isForServices ? findProxies(probes, deadline) : undefined
   const sources: SourceReport[] = []
   const noteSource: NoteSource = report => sources.push(report)
@@ -95,7 +98,7 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
     since === undefined || director === undefined
       ? undefined
       : await readHistory(since, director, findLogFile(checked), context)
-  const instances = director && listInstances(director, await findMoved(director, before, context))
+  const instances = director && listInstances(director, await findMoved(director, addressesBefore, context))
   const layout =
     director === undefined
       ? describeRealServer(host, listRealServerFacts(checked))
@@ -107,10 +110,11 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
   const services = listReadiness(checked)
   const programs = listRealServerFacts(checked).flatMap(({ local }) => local?.programs ?? [])
   const units = await judgeUnits(director, checked, context)
-  const served = listRealServerFacts(checked).flatMap(({ local }) =>
+  const withSockets = listRealServerFacts(checked).flatMap(({ local }) =>
     local?.sockets === undefined ? [] : local,
   )
-  const shortages = served.length === 0 ? [] : judgeShortages(await gatherShortages(served, proxies, context))
+  const shortages =
+    withSockets.length === 0 ? [] : judgeShortages(await gatherShortages(withSockets, proxies, context))
   const followTraffic = async (): Promise<
     Pick<HostView, 'segments' | 'forwarded' | 'hasAllTraffic' | 'sources'>
   > => {
@@ -118,6 +122,7 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
       followSegments?.(layout.realServers.flatMap(({ addresses }) => addresses)),
       drift && firstKernelReading && gatherTraffic(drift, director, firstKernelReading, noteSource, context),
     ])
+    // If each reading of the IPVS connections has worked, a virtual server without traffic is really idle.
     const ofList = sources.filter(({ name }) => name === connectionList)
     const hasAllTraffic = (ofList.length > 0 && ofList.every(({ isReadable }) => isReadable)) || undefined
     return { segments, forwarded, hasAllTraffic, sources: limitSources(sources) }
@@ -201,6 +206,7 @@ async function describeAddresses(
   }
 }
 
+/** Returns the senders whose adverts the firewall would drop. It needs the options of the check that has gathered these facts. */
 async function findAdvertFilter(
   director: LocalDirectorFacts | undefined,
   checked: readonly CheckRun[],
@@ -211,6 +217,7 @@ async function findAdvertFilter(
   return (await import('./advert-filter.ts')).describeAdvertFilter(director, options as DirectorOptions)
 }
 
+/** Returns the instances whose vmac (`ownInterface`) may send IGMP, or undefined without a vmac. */
 async function findIgmpSenders(director: LocalDirectorFacts | undefined): Promise<string[] | undefined> {
   if (
     !director?.expected.ok ||
@@ -259,24 +266,26 @@ function listInstances(facts: LocalDirectorFacts, moved: ReadonlySet<string>): I
   const electionStates = findElectionStates(facts)
   return expected.value.instances.map(instance => {
     const places = locateVips(instance, network.value.holdings)
-    const [held = [], notHeld = []] = [true, false].map(is =>
+    const [held = [], notHeld = []] = [true, false].map(isHeld =>
       places.flatMap(({ vip, holding }) =>
-        ((holding !== undefined) !== moved.has(vip.address)) === is ? vip.address : [],
+        // A VIP that has moved since the check is in the opposite state.
+        ((holding !== undefined) !== moved.has(vip.address)) === isHeld ? vip.address : [],
       ),
     )
-    const last = logged.get(instance.name)
+    const loggedRole = logged.get(instance.name)
     const byVips = held.length > 0 ? 'MASTER' : notHeld.length > 0 ? 'BACKUP' : 'unknown'
     // The VIPs do not show FAULT, nor the role if only some of them are here.
-    const isLogged =
-      (last === 'FAULT' && held.length === 0) ||
+    const needsLog =
+      (loggedRole === 'FAULT' && held.length === 0) ||
       byVips === 'unknown' ||
       (held.length > 0 && notHeld.length > 0)
     return {
       name: instance.name,
-      role: isStopped ? 'stopped' : isLogged ? (last ?? byVips) : byVips,
+      role: isStopped ? 'stopped' : needsLog ? (loggedRole ?? byVips) : byVips,
       held,
       notHeld,
       isJustTaken: held.some(vip => moved.has(vip)) || undefined,
+      // `group` is the multicast address of the adverts. Unicast has none.
       sources: instance.group === undefined ? undefined : listSources(instance, network.value),
       standing: electionStates.get(instance.name),
       past: describePast(instance.name, facts),

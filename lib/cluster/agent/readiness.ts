@@ -50,7 +50,7 @@ async function checkAll(context: Context): Promise<Pick<Snapshot, 'problem' | 'r
     ...listCalls(vips, ports),
   ]
   const checked = await runInTurns(calls, words => runCheck(words, context))
-  // The local routes may only prove a missing VIP if no VIP or port was left unchecked.
+  // From `accepted`, the monitoring host concludes that a VIP is missing. It is only sent if no VIP or port was left unchecked.
   const isWhole: boolean = ports.length <= max.ports && vips.length <= maxChecked
   const [tunnelEnds, accepted] = await Promise.all([
     describeTunnelEnds(listRealServerFacts(checked), context),

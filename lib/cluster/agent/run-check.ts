@@ -102,11 +102,13 @@ export async function runCheck(
   const check = Object.hasOwn(checks, name) ? await checks[name]?.() : undefined
   if (check === undefined) return notChecked('check_lvs_cluster', '', `--call: unknown check ${quote(name)}`)
   const call = await loadCall(check, words, probes)
+  // The words have asked for the help or the version, or are invalid.
   if ('exitCode' in call) return notChecked(name, '', `${name}: ${call.reason ?? 'this call checks nothing'}`)
   const target = describeTarget(call)
   const left = secondsLeft(deadline)
   if (left < Math.min(minCheckSeconds, call.values.timeout)) {
     const late = `no time was left for ${name}`
+    // `isStarved`: this host is overloaded, and has not run the process for a long time.
     return isStarved(deadline)
       ? notChecked(name, target, `${late}: ${overload.text}`, 'timeout', overload.hint)
       : notChecked(name, target, `${late} within ${deadline.seconds} s`, 'timeout', [fix('Use a larger -t')])

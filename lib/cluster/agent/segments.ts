@@ -26,6 +26,7 @@ const reserveMs: number = 5_000
 /**
  * Starts to measure retransmissions. Call it before the checks, and the returned function after them.
  * So even the first run has two samples without a pause. In the result, a segment is a request, and a resent one has failed.
+ * If the share of resent segments is too high, and time is left, the result also has pings and the counts of other peers.
  */
 export async function watchSegments(
   context: Context,
@@ -54,6 +55,7 @@ export async function watchSegments(
       readAgain,
       leastShare: limit,
     } as const
+    // The counters cover the whole host, so their only key is empty.
     const own: Traffic | undefined = (await followCounters(source, probes, deadline)).get('')
     if (own === undefined) return undefined
     // A lasting loss must not become the baseline.
@@ -72,6 +74,7 @@ async function readSegments({ probes }: Context): Promise<CounterReading | undef
   const all = await readKernelCounters(['snmp', 'netstat'], probes)
   const get = (name: string): number => all.get(name) ?? NaN
   const resent: number = get('RetransSegs') - get('TCPSynRetrans')
+  // A DSACK shows that the peer had the segment already. Old kernels only count the DSACKs, and not their segments.
   const needless: number = all.get('TCPDSACKRecvSegs') ?? get('TCPDSACKRecv')
   const [requests, timeout] = [get('TCPOrigDataSent') + resent, resent - needless]
   if (Number.isNaN(requests + timeout)) return undefined
@@ -87,7 +90,7 @@ async function gatherLossEvidence(
   realServers: readonly string[],
   { probes, deadline }: Context,
 ): Promise<Omit<Segments, 'traffic'>> {
-  const [output, known, proxies] = await Promise.all([
+  const [output, neighbourTable, proxies] = await Promise.all([
     readProgramOutput(['ss', '-Htin'], formats.connectionSample, probes, deadline),
     readNeighbours(probes, deadline, 'with times'),
     findProxies(probes, deadline),
@@ -98,8 +101,9 @@ async function gatherLossEvidence(
   const servers = new Set([...realServers, ...backends.map(({ address }) => splitAddress(address).host)])
   const [worst, ...others]: PeerSegments[] = parsePeerSegments(valueIfOk(output) ?? '')
   const sum = (key: 'sent' | 'resent'): number => sumBy(others, other => other[key])
-  // The peer with the most retransmissions is pinged first if it is a server. If it is a client, it is not pinged.
-  const neighbours: string[] = (valueIfOk(known) ?? [])
+  // Ping the neighbours with the newest entries. The peer with the most retransmissions comes first if it is a server.
+  // If it is a client, it is not pinged.
+  const neighbours: string[] = (valueIfOk(neighbourTable) ?? [])
     .filter(({ mac, state, address }) => mac && !isUnanswered(state) && !address.startsWith('fe80:'))
     .toSorted(orderBy(({ updated }) => updated ?? 0))
     .map(({ address }) => address)

@@ -53,6 +53,10 @@ export class Starter {
     this.#suitable = suitable
   }
 
+  /**
+   * Runs a program. A child runs it instead if it is not suitable, if the shell is busy, or if the shell gives no result.
+   * Any exit code but 0 ends the shell, and only the child then shows that code and the error.
+   */
   readonly run = async (
     program: string,
     argv: readonly string[],

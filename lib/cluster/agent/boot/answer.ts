@@ -70,7 +70,11 @@ export function writeBoot(answer: Outcome<BootAnswer>): string {
     : writeBoot(failure('malformed', `its answer is too long: the limit is ${maxBytes} bytes`))
 }
 
-/** Lists what the cluster needs from this host, and looks for the place that restores each after a boot. */
+/**
+ * Lists what the cluster needs from this host, and looks for the place that restores each after a boot.
+ * The find functions also note unreadable files in `boot.files`, so they run before selectUnread().
+ * The restored items come last, so that the limit drops them first.
+ */
 async function compareWithBoot(roles: Roles, probes: Probes, deadline: Deadline): Promise<BootAnswer> {
   const { director, scripts, interfaces } = roles
   const known: KnownBootInputs = { commands: listCommands(director), scripts, interfaces }
@@ -102,7 +106,10 @@ async function compareWithBoot(roles: Roles, probes: Probes, deadline: Deadline)
   }
 }
 
-/** Returns the scripts that keepalived runs after its start. A tracked script often starts the program that it finds missing. */
+/**
+ * Returns the scripts that keepalived runs after its start. A tracked script often starts the program that it finds missing.
+ * `notify` also gets the arguments that keepalived adds for a new MASTER. `unknown` stands for the name of the instance.
+ */
 function listCommands(director: OwnKeepalived | undefined): KnownBootInputs['commands'] {
   return (director?.model.scripts ?? [])
     .filter(({ keyword }) =>
@@ -141,34 +148,41 @@ function listStatic(director: OwnKeepalived | undefined): BootEffect[] {
 }
 
 /**
- * Selects the unreadable files that could change the result.
- * A file of sysctl.d always can, because it may override what another one restores.
+ * Selects the unreadable files that could change the result, at most two for each topic.
+ * These are the files of the topics of all items that are not restored, and those of cron if an item was not found.
+ * A doubt about the firewall (`openings`) always counts. So does a file of sysctl.d: it may override what another one restores.
  */
 function selectUnread(found: readonly BootNeedResult[], { files }: Boot): Unread[] {
-  const open = found.filter(({ effect }) => effect !== 'restored')
-  const topics = new Set<Topic>(['openings', ...open.flatMap(result => result.topics ?? [])])
-  if (open.some(({ effect }) => effect === 'not found')) topics.add('cron')
+  const unrestored = found.filter(({ effect }) => effect !== 'restored')
+  const topics = new Set<Topic>(['openings', ...unrestored.flatMap(result => result.topics ?? [])])
+  if (unrestored.some(({ effect }) => effect === 'not found')) topics.add('cron')
   if (found.some(({ kind }) => kind === 'setting')) topics.add('sysctl')
   const byTopic = Map.groupBy(files.unread.values(), ({ topic }) => topic)
   return [...topics].flatMap(topic => byTopic.get(topic)?.slice(0, 2) ?? []).slice(0, gapLimit + 2)
 }
 
-/** Adds as the obstacle a line that would restore the item, but has a character that only looks like ASCII. */
+/**
+ * Adds as the obstacle a line that would restore the item, but has a character that only looks like ASCII.
+ * `files.pasted` has such lines by their place. An obstacle that is already known stays, unless it is only `unknown form`.
+ */
 function addLookalikeCharacterObstacle(found: BootNeedResult, { files }: Boot): BootNeedResult {
   const { kind, name, effect, obstacle, place } = found
   if (effect === 'restored' || (obstacle !== undefined && obstacle.reason !== 'unknown form')) return found
   // A script names a setting by its path.
-  const names = (line: string): boolean =>
+  const namesItem = (line: string): boolean =>
     kind === 'setting' ? line.replaceAll('/', '.').includes(name) : listWords(line).includes(name)
   for (const [at, { corrected, character }] of files.pasted) {
     const detail: string = character.charCodeAt(0).toString(16)
-    if (at === place || names(corrected))
+    if (at === place || namesItem(corrected))
       return { ...found, place: at, obstacle: { reason: 'pasted character', name: at, detail } }
   }
   return found
 }
 
-/** Downgrades a loss to "not found" if an unreadable file could prevent it. `hiddenBy` is the index of that file's gap. */
+/**
+ * Downgrades a loss to "not found" if an unreadable file could prevent it. `hiddenBy` is the index of that file's gap.
+ * A file of cron downgrades it too, but is not named in `hiddenBy`.
+ */
 function qualifyByUnreadFiles({ topics = [], ...fact }: BootNeedResult, unread: readonly Unread[]): BootFact {
   if (fact.effect === 'restored') return fact
   const at: number = unread.findIndex(({ topic }) => topic !== 'cron' && topics.includes(topic))

@@ -73,6 +73,7 @@ export async function readRoles(
     const expected = await listExpected(parsed.value, interfaces, probes, deadline)
     if (!expected.ok) return expected
     const { targets, gateways } = expected.value
+    // A call with --local-service is about the own services of a director. Nothing forwards them to it.
     parts.push({ targets: local.length > 0 ? [] : targets, gateways, local, scripts: script ? [script] : [] })
   }
   return success({

@@ -39,16 +39,18 @@ export function weighEffects(effects: readonly BootEffect[], topics: readonly To
   const { running = [], blocked = [] } = Object.groupBy(effects, effect =>
     effect.obstacle ? 'blocked' : 'running',
   )
+  // The last effect of each task decides. A removal counts even if it is not sure.
   const last = new Map(running.flatMap(each => (each.isSure || each.isUndone ? [[each.task, each]] : [])))
   const { giving: [giving] = [], taking: [taking] = [] } = Object.groupBy(last.values(), each =>
     each.isUndone ? 'taking' : 'giving',
   )
   if (giving !== undefined && taking === undefined) return { effect: 'restored', place: giving.place }
   const prevented: BootEffect[] = blocked.filter(({ isUndone }) => !isUndone)
-  // A unit that has failed may have done a part of its work.
+  // Anything else that may add the item makes its loss uncertain. A unit that has failed may have done a part of its work.
   const doubt =
     running.find(({ isUndone }) => !isUndone) ??
     prevented.find(effect => effect.obstacle?.reason === 'failed')
+  // The blocked effect that explains the loss best: one that the boot would reach, if possible with a certain obstacle.
   const best =
     prevented.find(effect => effect.isSure && isCertain(effect.obstacle)) ??
     prevented.find(effect => effect.isSure)
@@ -56,10 +58,10 @@ export function weighEffects(effects: readonly BootEffect[], topics: readonly To
     return concludeFromObstacle(best.place, best.obstacle, topics)
   const { place, obstacle } = best ?? doubt ?? prevented[0] ?? {}
   if (place === undefined) return notFound(topics)
-  const own: Obstacle = taking
+  const fallback: Obstacle = taking
     ? { reason: 'undone', name: taking.place }
     : { reason: 'unknown form', name: place }
-  return { effect: 'not found', place, obstacle: obstacle ?? own, topics }
+  return { effect: 'not found', place, obstacle: obstacle ?? fallback, topics }
 }
 
 /**

@@ -64,6 +64,10 @@ export async function describeSelf(
   return self.ok ? reuseDescription(self.value, write, probes, deadline.today()) : write()
 }
 
+/**
+ * Reads the input for the description. It comes from the IPVS table if --no-keepalived is given and none runs.
+ * It also does if keepalived.conf is missing, the host has no trace of keepalived, and the table has services.
+ */
 async function readSelf(
   call: string | undefined,
   probes: Probes,
@@ -102,6 +106,7 @@ async function describeWithoutKeepalived(
   probes: Probes,
   deadline: Deadline,
 ): Promise<DescriptionInput> {
+  // `true`: without keepalived, no reload is pending.
   const otherServers: OtherServer[] = (await describeOthers(noKeepalived, true, probes, deadline)) ?? []
   const host = await describeHost({ instances: [], virtualServers: otherServers }, probes, deadline)
   const vips = new Set(listVipsWithoutVrrp({ instances: [], virtualServers: otherServers }))
@@ -118,6 +123,7 @@ async function describeWithoutKeepalived(
 
 /** True if this host has no process, no enabled unit and no configuration of keepalived. */
 async function hasNoTrace({ path, origin }: ConfigLocation, probes: Probes): Promise<boolean> {
+  // Any other origin of the path means that the user, a process or a unit has named the file.
   if (origin !== 'default') return false
   const [file, processes] = await Promise.all([probes.describeFile(path), findKeepalived({}, probes)])
   const { running, elsewhere = [] } = valueIfOk(processes) ?? {}
@@ -125,6 +131,7 @@ async function hasNoTrace({ path, origin }: ConfigLocation, probes: Probes): Pro
   return !file.ok && file.kind === 'missing' && hasNoProcess && !(await startsAtBoot(probes))
 }
 
+/** Reads keepalived.conf, the addresses and sockets of this host, and whether keepalived has loaded the file (`loaded`). */
 async function readKeepalived(
   location: ConfigLocation,
   options: DirectorOptions,
@@ -147,11 +154,11 @@ async function readKeepalived(
   const { model } = read.value
   const host = await describeHost(model, probes, deadline)
   const keepalived = await findKeepalivedOf(location, options['pid-file'], model.global, probes)
-  const own = valueIfOk(keepalived)?.running
+  const ownProcess = valueIfOk(keepalived)?.running
   // The other file is only a mistake if its keepalived is the one for this file. With `instance`, both may run side by side.
-  if (mismatch !== undefined && own !== undefined) return mismatch
-  const manager = findManager(location, model.global, own)
-  const devices = own && (await readDevices(`/proc/${own.parent.pid}/net`, probes))
+  if (mismatch !== undefined && ownProcess !== undefined) return mismatch
+  const manager = findManager(location, model.global, ownProcess)
+  const devices = ownProcess && (await readDevices(`/proc/${ownProcess.parent.pid}/net`, probes))
   const newest = await findNewest(filesOf(files.value.sources), probes)
   const load =
     (await findLoadedModel(location, model, options, probes, deadline)).load ??
@@ -164,7 +171,12 @@ async function readKeepalived(
     interfaces:
       devices?.ok && devices.value.size <= maxListed.interfaces ? [...devices.value.keys()] : undefined,
     files: { ...files.value, read: read.value },
-    otherServers: await describeOthers({ model, running: own }, load.loaded === 'yes', probes, deadline),
+    otherServers: await describeOthers(
+      { model, running: ownProcess },
+      load.loaded === 'yes',
+      probes,
+      deadline,
+    ),
   })
 }
 
@@ -174,6 +186,10 @@ type DescribedHost = Pick<
   'hostName' | 'addresses' | 'listening' | 'proxied' | 'withoutDefault'
 >
 
+/**
+ * Returns the name, the addresses without VIPs, and the TCP sockets of this host.
+ * `proxied` are the ports that HAProxy or nginx leads to backends, and `withoutDefault` those at which it has no default website.
+ */
 async function describeHost(model: Addressed, probes: Probes, deadline: Deadline): Promise<DescribedHost> {
   const [sockets, addresses, hostName] = await Promise.all([
     readSockets(forFirstReading(probes), deadline),
@@ -183,15 +199,15 @@ async function describeHost(model: Addressed, probes: Probes, deadline: Deadline
   const vips = new Set(vipsOf(model.instances))
   const entrances = await listEntrances(probes, deadline)
   const [proxied, withoutDefault] = [listProxiedPorts(entrances), listWithoutDefault(entrances)]
-  const isPublic = (address: string) => !isLoopbackAddress(address) && !address.startsWith('fe80:')
+  const isRoutable = (address: string) => !isLoopbackAddress(address) && !address.startsWith('fe80:')
   return {
     hostName,
     addresses: selectAddresses(
-      (valueIfOk(addresses) ?? []).filter(each => isPublic(each) && !vips.has(each)),
+      (valueIfOk(addresses) ?? []).filter(each => isRoutable(each) && !vips.has(each)),
       model,
     ),
     listening: (sockets.ok ? sockets.value.sockets : [])
-      .filter(({ protocol, address }) => protocol === 'TCP' && isPublic(address))
+      .filter(({ protocol, address }) => protocol === 'TCP' && isRoutable(address))
       .map(({ address, port }) => ({ address, port }))
       .slice(0, maxListed.listening),
     proxied: undefinedIfEmpty(proxied.slice(0, maxListed.listening)),
@@ -228,11 +244,11 @@ export function selectAddresses(
     ]),
     ...virtualServers.flatMap(({ realServers }) => addressesOf(realServers)),
   ])
-  const placeOf = (address: string) => networkOf(address, address.includes(':') ? 64 : 24)
-  const near = new Set([...named].map(placeOf))
+  const subnetOf = (address: string) => networkOf(address, address.includes(':') ? 64 : 24)
+  const near = new Set([...named].map(subnetOf))
   const ranked = new Set([
     ...addresses.filter(address => named.has(address)),
-    ...addresses.filter(address => near.has(placeOf(address))),
+    ...addresses.filter(address => near.has(subnetOf(address))),
     ...addresses,
   ])
   return [...ranked].slice(0, maxListed.addresses)
@@ -249,6 +265,7 @@ export async function reuseDescription(
   probes: StateFileProbes,
   now: number,
 ): Promise<string> {
+  // The key of the stored text. The period of time in it makes the agent write a new description once in each `lifetime`.
   const { read: _, sources, ...aboutFiles } = files ?? {}
   const parts = [
     version,
@@ -284,8 +301,8 @@ function makeFingerprint(text: string): string {
 const recentMs: number = 3_600_000
 
 /**
- * Returns the virtual servers that keepalived does not manage, also those that have left the IPVS table, or undefined if
- * there are none.
+ * Returns the virtual servers that keepalived does not manage, or undefined if there are none: those that a rules file of
+ * ipvsadm declares, and the other entries of the IPVS table (`strays`), also those that have left it since an earlier run.
  * @param isLoaded keepalived uses its present files
  */
 async function describeOthers(
@@ -307,9 +324,13 @@ async function describeOthers(
     return services.filter(service => strays.has(service))
   }
   // Until its next reload, keepalived keeps an entry that has left its file. So no new entry is learned as foreign until then.
-  const mayBeOwn: boolean =
+  const mayBeOfKeepalived: boolean =
     !isLoaded && director.running?.children.some(({ role }) => role === 'checkers') === true
-  const known = await trackIpvsEntries(entries, { now, select: selectUndeclared, learns: !mayBeOwn }, probes)
+  const known = await trackIpvsEntries(
+    entries,
+    { now, select: selectUndeclared, learns: !mayBeOfKeepalived },
+    probes,
+  )
   const all: OtherServer[] = [
     ...declared.map(block => ({ ...block, origin: 'rules file' as const })),
     ...known.entries.map(entry => describeEntry(entry, now)),

@@ -52,8 +52,9 @@ const burst = { ms: { connections: 10_000, files: 3_000 }, errors: 3 }
 const maxWorkers: number = 128
 
 /**
- * Collects the resource shortages of this host.
- * @param checks the facts of check_lvs_realserver
+ * Collects the resource shortages of this host: for each program behind a checked port, and for its ports and listen queues.
+ * @param checks the facts of check_lvs_realserver. Only those of a director have `ownVips`; the role `holder` has the VIP
+ * @param proxies the proxies of this host, if they have been read already
  */
 export async function gatherShortages(
   checks: readonly LocalFacts[],
@@ -71,6 +72,7 @@ export async function gatherShortages(
       ...groups.flatMap(({ kills }, at) => (kills === undefined ? [] : [[keyOfKills(at), kills] as const])),
       ...(await readQueueCounters(checks, probes)),
     ])
+  // The counters are compared with those of earlier runs. A director and a real server save them under different names.
   const rises = await findRises(read, probes, deadline, {
     name: ownVips.length > 0 ? 'own' : 'served',
     keptMs,
@@ -102,12 +104,14 @@ async function gatherProgram(
   context: Context,
 ): Promise<ProgramShortages> {
   const { name, unit, pid, targets, proxy } = serving
+  // The files of a proxy show what it needs: its directories by purpose, and the connections of each worker.
   const needs: ProxyResources | undefined = proxy?.config.ok ? proxy.config.value.resources : undefined
-  // The files of a proxy show what it needs. But a real server usually runs the application too.
+  // On a director, only the disks in these files count. A real server usually runs the application too, which may use any disk.
   const isProxyOfDirector: boolean = proxy !== undefined && checks.some(isOfDirector)
   const disks: UsedDisk[] =
     isProxyOfDirector && needs === undefined ? [] : await findDisks(pid, needs, context)
   const logged = proxy ? await findLoggedShortages(proxy, context) : await askJournal(unit, disks, context)
+  // `path.files`: the check itself has found processes that lack file descriptors.
   const areFilesReported: boolean = checks.some(({ path }) => path?.files !== undefined)
   return {
     name,
@@ -124,6 +128,9 @@ async function gatherProgram(
   }
 }
 
+/**
+ * Returns the nearly full disks of a process, each with its purpose: from the files of a proxy, or else as a database uses it.
+ */
 async function findDisks(
   pid: number,
   needs: ProxyResources | undefined,
@@ -138,7 +145,11 @@ async function findDisks(
   return needs === undefined ? markDataDisks(pid, disks, probes) : disks
 }
 
-/** Returns the resources that the error logs of a proxy have just reported as exhausted. */
+/**
+ * Returns the resources that the error logs of a proxy have just reported as exhausted.
+ * Files and connections need a `burst` of errors since the start of the worker (`loaded`). For the others, a recent one will do.
+ * With `distrust`, a user other than root may have chosen the paths, so the privileged helper does not open them.
+ */
 async function findLoggedShortages(
   { reader: { parseComplaints }, config, distrust, loaded }: FoundProxy,
   { probes, deadline }: Context,
@@ -149,7 +160,7 @@ async function findLoggedShortages(
     paths.map(path => restrictProbes(probes, distrust).readFileEnd(path, logEnd.bytes)),
   )
   const now: number = deadline.today()
-  // On a director, readErrors() reports an unreadable log.
+  // Every user could forge a log that `isOpenToAll`. An unreadable one is skipped: on a director, readErrors() reports it.
   const all: ResourceError[] = ends.flatMap(end =>
     end.ok && !end.value.isOpenToAll && end.value.modified > now - recentMs
       ? parseComplaints(end.value.bytes.toString('latin1'))
@@ -169,12 +180,14 @@ async function askJournal(
   { probes, deadline }: Context,
 ): Promise<ResourceError['lacks'][]> {
   if (unit === undefined || !disks.some(({ isFull }) => isFull)) return []
+  // `false`: all lines of the unit, not only its standard output.
   const lines = await readUnitLog(unit, false, probes, deadline)
   const since: number = deadline.today() - recentMs
   const sign: RegExp = /No space left on device|\bENOSPC\b|\bdisk (?:is )?full/i
   return lines.some(({ time, text }) => time > since && sign.test(text)) ? ['disk'] : []
 }
 
+/** Returns the pids of a proxy without its main process, unless that is the only one. */
 function listWorkers({ family: { pid, members } }: FoundProxy): number[] {
   return (members.length === 1 ? members : members.filter(member => member !== pid)).slice(0, maxWorkers)
 }
@@ -185,17 +198,18 @@ function listWorkers({ family: { pid, members } }: FoundProxy): number[] {
  */
 async function countConnections(
   proxy: FoundProxy,
-  ofWorker: number,
+  maxOfWorker: number,
   sockets: number,
   { probes }: Context,
 ): Promise<ResourceUse> {
   const workers: number[] = listWorkers(proxy)
-  const limit: number = ofWorker * workers.length
+  const limit: number = maxOfWorker * workers.length
+  // If the whole host has too few sockets to come near the limit, no process needs to be read.
   if (sockets < limit * nearShare) return { used: 0, limit }
   const [logs = 0, ...all] = await Promise.all(
     [proxy.family.pid, ...workers].map(async pid => (await readOpenFiles(pid, probes))?.open ?? 0),
   )
-  return { used: sumBy(all, open => Math.min(ofWorker, Math.max(0, open - logs))), limit }
+  return { used: sumBy(all, open => Math.min(maxOfWorker, Math.max(0, open - logs))), limit }
 }
 
 async function findFileLimit(proxy: FoundProxy, { probes }: Context): Promise<ProgramShortages['files']> {
@@ -260,6 +274,7 @@ async function readQueueCounters(
   checks: readonly LocalFacts[],
   probes: Probes,
 ): Promise<[name: string, value: number][]> {
+  // The other reasons: a program does not accept its connections, lacks file descriptors, or has reached its connection limit.
   const isReported: boolean = checks.some(
     ({ sockets, path, programs = [] }) =>
       (sockets?.ok && sockets.value.sockets.some(({ waiting }) => waiting !== undefined)) ||
@@ -286,10 +301,12 @@ async function findOverflow(
   deadline: Deadline,
 ): Promise<Shortages['overflow']> {
   const [rise, accepted] = [rises.get('ListenOverflows'), rises.get('PassiveOpens')]
+  // The counter has risen `by` so much within `seconds`, last `ago` seconds ago. Only a rise of about the last minute counts.
   if (rise === undefined || (rise.ago ?? 0) > presentSeconds || rise.seconds > maxRiseSeconds)
     return undefined
-  const usual: number = accepted === undefined ? 0 : (accepted.by / accepted.seconds) * rise.seconds
-  if (rise.by < Math.max(minListenDrops.drops, usual * minListenDrops.share)) return undefined
+  const acceptedMeanwhile: number =
+    accepted === undefined ? 0 : (accepted.by / accepted.seconds) * rise.seconds
+  if (rise.by < Math.max(minListenDrops.drops, acceptedMeanwhile * minListenDrops.share)) return undefined
   const output = await readProgramOutput(['ss', '-Hlntm'], formats.listenQueues, probes, deadline)
   const { own = [], others = [] } = Object.groupBy(parseListenQueues(valueIfOk(output) ?? ''), queue =>
     ports.includes(queue.port) ? 'own' : 'others',

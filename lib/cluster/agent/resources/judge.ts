@@ -67,9 +67,15 @@ const purposeWords: Readonly<Partial<Record<UsedDisk['purpose'], string>>> = {
 /** The free space that a database table needs to grow. Some file systems never reach 0 bytes. */
 const minForData = { space: 1_000_000, inodes: 1 } as const
 
+/**
+ * Reports the disk that explains a logged write error (`culprit`), and each full disk with a purpose in `purposeWords`.
+ * A full disk with an unknown purpose only gets an OK finding that records it. `disks` also has those that are only nearly full.
+ */
 function judgeDisks({ name, about, logged, disks }: ProgramShortages, describe: Describe): Finding[] {
-  const isKnown = ({ purpose }: UsedDisk): boolean => purpose !== 'logs' && purpose !== 'unknown'
-  const suspects: UsedDisk[] = disks.some(isKnown) ? disks.filter(isKnown) : disks.filter(disk => disk.isFull)
+  const isForData = ({ purpose }: UsedDisk): boolean => purpose !== 'logs' && purpose !== 'unknown'
+  const suspects: UsedDisk[] = disks.some(isForData)
+    ? disks.filter(isForData)
+    : disks.filter(disk => disk.isFull)
   // If the program has logged a full disk, the fullest suspect is the cause. Disks for its data come before those for logs.
   const [culprit] = logged.includes('disk') ? suspects.toSorted(orderBy(each => each.left)) : []
   return disks.flatMap(disk => {
@@ -83,6 +89,7 @@ function judgeDisks({ name, about, logged, disks }: ProgramShortages, describe: 
         ? say`${name} on ${thisHost} cannot write: ${describeDisk(disk)}`
         : say`on ${thisHost}, ${describeDisk(disk)}. ${name} needs it for ${purposeWords[purpose] ?? ''}`
     const options: string = lacks === 'inodes' ? '-x --inodes' : '-xah'
+    // Clients are affected if the program has logged errors, or if a database has no room for new data.
     const isReached: boolean = disk === culprit || (purpose === 'data' && left < minForData[lacks])
     const advice: string =
       purpose === 'data' || purpose === 'replica'
@@ -94,6 +101,7 @@ function judgeDisks({ name, about, logged, disks }: ProgramShortages, describe: 
       actions: [
         inspect(
           'Find out what fills it',
+          // List what takes at least 5 % of the disk.
           `du ${options} --threshold=${Math.ceil(total / 20)} ${quoteWord(place)}`,
         ),
         fix(advice),
@@ -108,6 +116,7 @@ function formatReloadCommand({ name, reload }: ProgramShortages): string {
 
 function judgeConnections(program: ProgramShortages, describe: Describe): Finding[] {
   const { name, about, logged, connections } = program
+  // `used` is only an estimate, so only the log proves that the limit was reached.
   const isReached: boolean = logged.includes('connections')
   if (connections === undefined || (!isReached && connections.used < connections.limit * nearShare)) return []
   const { used, limit } = connections
@@ -164,6 +173,7 @@ function judgeKills({ name, unit, about, kills }: ProgramShortages, describe: De
     ...(limit === undefined ? [] : [raiseProperty(unit, 'MemoryMax', `${Math.ceil(limit / 2 ** 19)}M`)]),
     inspect('See which processes have used the memory', 'journalctl -k -n 30 -g oom'),
   ]
+  // Only a kill within about the last minute affects clients at present. The state of the rule stays the same.
   const { clients } = describe(ago < presentSeconds, about)
   return [report('out-of-memory', text, { about, clients, values: { killed: by, seconds, limit }, actions })]
 }

@@ -63,15 +63,15 @@ export async function findTightDisks(
     const tight = findLack(space.value)
     if (tight === undefined) return []
     const mounts: Mount[] = parseMounts(text)
-    const own: string[] = []
+    const ofThisDisk: string[] = []
     for (const directory of directories)
       if (
         findMount(directory, mounts)?.device === device &&
         (await probes.describeSpace(root + directory)).ok
       )
-        own.push(directory)
+        ofThisDisk.push(directory)
     const onHost: string = translatePath(place, mounts, await readMounts('self', probes)) ?? root + place
-    return [{ ...tight, place: onHost, folders: own }]
+    return [{ ...tight, place: onHost, folders: ofThisDisk }]
   })
   return Promise.all(found).then(lists => lists.flat())
 }
@@ -126,6 +126,7 @@ export async function findCrowdedPorts(
     const isLocal: boolean = /^(?:127\.|\[::1\]|\[::ffff:127\.)/.test(peer)
     // A port in TIME-WAIT counts as free with tcp_tw_reuse. Its value 2 only applies to the loopback.
     const waiting: number = !reuse.ok || reuse.value === 1 || (reuse.value === 2 && isLocal) ? 0 : closed
+    // Scale the sample up to the whole range.
     const used: number = Math.min(limit, Math.round(((open + waiting) * limit) / length))
     return { peer, used, limit, range: [first, last], areClosed: waiting > open }
   })
@@ -149,12 +150,12 @@ export async function readGroupUse(pid: number, probes: Probes): Promise<Control
     return valueIfOk(text)
   }
   const { pids, memory }: ControlGroups = parseControlGroups((await read(`/proc/${pid}`, 'cgroup')) ?? '')
-  const isOld: boolean = memory?.startsWith('/sys/fs/cgroup/memory/') === true
+  const isVersion1: boolean = memory?.startsWith('/sys/fs/cgroup/memory/') === true
   const [used, limit, events = '', max] = await Promise.all([
     read(pids, 'pids.current'),
     read(pids, 'pids.max'),
-    read(memory, isOld ? 'memory.oom_control' : 'memory.events'),
-    read(memory, isOld ? 'memory.limit_in_bytes' : 'memory.max'),
+    read(memory, isVersion1 ? 'memory.oom_control' : 'memory.events'),
+    read(memory, isVersion1 ? 'memory.limit_in_bytes' : 'memory.max'),
   ])
   const kills: string | undefined = /^oom_kill (\d+)$/m.exec(events)?.[1]
   return {

@@ -15,6 +15,7 @@ export function parseWritableMounts(text: string): Mount[] {
       ({ place }) => !/^\/(?:proc|sys|dev(?!\/shm$)|run\/(?:user|credentials|lock))(?:\/|$)/.test(place),
     )
     .toSorted(orderBy(each => each.place.length))
+  // Of each device, take the shortest mount point that no other mount hides. The slices only bound the work.
   return groupAlike(mounts, ({ device }) => device)
     .slice(0, 30)
     .flatMap(same => same.slice(0, 5).find(({ id, place }) => findMount(place, all)?.id === id) ?? [])
@@ -26,13 +27,16 @@ export interface ControlGroups {
   readonly memory?: string | undefined
 }
 
-/** Reads /proc/PID/cgroup. Version 1 has a hierarchy for each controller. */
+/**
+ * Parses /proc/PID/cgroup. Version 1 has a hierarchy for each controller, and version 2 has one with an empty name.
+ * Only the group of a service, or of a container with its id of 64 hex digits, counts.
+ */
 export function parseControlGroups(text: string): ControlGroups {
   const find = (controller: string): string | undefined => {
     const pattern = new RegExp(`^\\d{1,5}:${controller}:((?:/\\w[\\w.@:\\\\-]{0,254}){1,10})$`, 'm')
     const path: string | undefined = pattern.exec(text)?.[1]
-    const isOwn: boolean = /\.service$|[\da-f]{64}(?:\.scope)?$/.test(path ?? '')
-    return isOwn ? `/sys/fs/cgroup${controller && `/${controller}`}${path}` : undefined
+    const isServiceOrContainer: boolean = /\.service$|[\da-f]{64}(?:\.scope)?$/.test(path ?? '')
+    return isServiceOrContainer ? `/sys/fs/cgroup${controller && `/${controller}`}${path}` : undefined
   }
   return { pids: find('pids') ?? find(''), memory: find('memory') ?? find('') }
 }

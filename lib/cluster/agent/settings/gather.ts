@@ -45,6 +45,11 @@ import {
   type SettingsContext,
 } from './section.ts'
 
+/**
+ * Returns the sections of this host: keepalived, the IPVS table, the proxies, the network, the other servers and the kernel.
+ * @param checked the results of its checks
+ * @param recorder has the outputs that these checks have read
+ */
 export async function gatherSettings(
   checked: readonly CheckRun[],
   recorder: ProbeRecorder,
@@ -90,16 +95,17 @@ const balancerPaths: readonly string[] = [
   ...Object.values(rulesFiles),
 ]
 
+/** Returns the sections of keepalived.conf, with the checksum of its scripts, and of the process. Only a director has them. */
 async function gatherKeepalived(
   checked: readonly CheckRun[],
   proxies: readonly FoundProxy[],
   context: SettingsContext,
 ): Promise<SettingsSection[]> {
   const { probes, deadline } = context
-  const own = factsOf<DirectorFacts>('check_lvs_director', checked).find(({ local }) => local)
-  if (own?.local === undefined || own.local.needsNoKeepalived) return []
-  const facts = own.local
-  const options = checked.find(run => run.facts === own)?.options as DirectorOptions
+  const directorFacts = factsOf<DirectorFacts>('check_lvs_director', checked).find(({ local }) => local)
+  if (directorFacts?.local === undefined || directorFacts.local.needsNoKeepalived) return []
+  const facts = directorFacts.local
+  const options = checked.find(run => run.facts === directorFacts)?.options as DirectorOptions
 
   const located = await locateByOptions(options, probes)
   const files = located.ok ? await readLocated(located.value, probes, deadline) : located
@@ -113,6 +119,7 @@ async function gatherKeepalived(
   const uncomparedPaths: string[] = balancerPaths.filter(path =>
     proxies.every(proxy => path !== `/etc/${proxy.process}`),
   )
+  // With `root`, the paths of the scripts are those of a container. They get no checksum.
   const isInContainer: boolean = located.ok && located.value.root !== undefined && scripts.length > 0
   const section: SettingsSection = {
     ...makeSection(name, 'keepalived', listKeepalivedSettings(read.value, sources)),
@@ -128,6 +135,7 @@ async function gatherKeepalived(
   }
   const running = valueIfOk(facts.keepalived)?.running
   if (running === undefined) return [section]
+  // Whether keepalived has loaded its present files. With 0, an edit counts at once. `listLoads` has its start and its reloads.
   const loaded = findLoaded(facts, 0)
   const load = { time: Math.max(...listLoads(facts)), isEdited: loaded === 'no' }
   const program = { name: 'keepalived', pid: running.parent.pid, worker: processOf(running, 'checkers').pid }
@@ -148,6 +156,7 @@ async function gatherTable(
   const output = await outputs.get('ipvsadm -L --timeout')
   const timeouts = output?.ok ? parseTimeouts(output.value.stdout) : undefined
   return [
+    // /proc shows a persistence timeout in kernel ticks (`hz` for each second), and ipvsadm in seconds.
     makeSection('IPVS table', 'ipvs', listTableSettings(services, source === 'proc' ? hz : 1, timeouts)),
   ]
 }
@@ -192,10 +201,10 @@ async function gatherProgram(
   context: SettingsContext,
 ): Promise<SettingsSection[]> {
   const boot: number | undefined = await readBoot(context)
-  const first = await readProcess(pid, context.probes)
+  const mainProcess = await readProcess(pid, context.probes)
   const limits = await parseTextFile(`/proc/${worker}/limits`, 65_536, parseLimitSettings, context.probes)
-  if (boot === undefined || !first.ok || !limits.ok) return []
-  const block: Setting[] = [...describeRun(version, boot + first.value.started * 1000), ...limits.value]
+  if (boot === undefined || !mainProcess.ok || !limits.ok) return []
+  const block: Setting[] = [...describeRun(version, boot + mainProcess.value.started * 1000), ...limits.value]
   return [makeSection(`process of ${name}`, 'program', [{ name, value: '', block }])]
 }
 
@@ -241,6 +250,7 @@ async function gatherProxy(
   const { config, loaded: time } = proxy
 
   if (!config.ok) return [describeConfig(name, config)]
+  // `isOfConfig`: the configuration has changed since the worker has started. Otherwise only the saved content can show an edit.
   const edit = await findEdit(proxy, config.value, context.probes)
   const load: LoadedSettingsSource = { time, isEdited: 'unknown', reload: formatReload(proxy) }
   const files: SettingsSection = describeConfig(name, config)
@@ -283,6 +293,7 @@ async function gatherStopped(
     const file = openOwnSettings(`files of ${name}`, context)
     const proxies: FoundProxy[] = running.filter(proxy => proxy.name === name)
     if (proxies.length > 0) {
+      // Paths are only saved for a single proxy that root or its unit has started (`isGenuine`). `none` matches no usual path.
       const [only] =
         proxies.length === 1 ? proxies.filter(({ isGenuine, config }) => isGenuine && config.ok) : []
       await file.save(only?.paths.join('\n') ?? 'none')
@@ -317,6 +328,7 @@ async function describeCertificateFiles(
 
 const resolveSeconds: number = 1
 
+/** Returns the present addresses of the backends that the proxy names by DNS. A name whose lookup takes too long is omitted. */
 async function resolveNames(
   { pools }: LocatedConfig,
   { probes, deadline }: SettingsContext,

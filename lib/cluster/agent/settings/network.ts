@@ -66,6 +66,7 @@ export async function gatherNetwork(
       : []),
   ])
   const filter: Setting[] | Failure =
+    // The agent only uses the rules that a check has read. With a `gap`, they are incomplete.
     firewall?.ok && firewall.value.gap === undefined
       ? listFilterSettings(firewall.value.ruleset, networks)
       : explainUnread(firewall ?? 'not asked')

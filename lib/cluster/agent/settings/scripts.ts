@@ -15,7 +15,7 @@ type FileProbes = Pick<Probes, 'describeFile' | 'readFile' | 'listDirectory' | '
 
 const maxFiles: number = 500
 const maxBytes: number = 262_144
-const address: RegExp = /\b\d{1,3}(?:\.\d{1,3}){3}\b|\b[\da-f]{4}:[\da-f:]{2,34}/gi
+const addressPattern: RegExp = /\b\d{1,3}(?:\.\d{1,3}){3}\b|\b[\da-f]{4}:[\da-f:]{2,34}/gi
 const ofKernel: RegExp = /^\/(?:proc|sys|dev)(?:\/|$)/
 const ofSystem: RegExp = /^(?:\/usr)?\/(?:s?bin|lib\w*)(?:\/|$)/
 /** Files whose changes are ignored: scripts write them, editors leave them behind, or they are certificates that get renewed. */
@@ -23,20 +23,21 @@ const volatileFilePattern: RegExp =
   /^\/(?:run|var|tmp)\/|(?:[/._-](?:log|pid|lock|state|status)|\.(?:bak|swp|pem|crt|key)|~)$/
 
 /**
- * Returns the checksum of the scripts and of the files that they use, or undefined if a file is unreadable.
- * A script may contain a password, so its text only adds one of 251 values. Its size and its time show the other changes.
- * The content of any other file does not count. `changeable` lists the parts of a path that a user other than root can change.
+ * Returns the checksum of the scripts and of the files that they use, or undefined if a file is unreadable or there are too many.
+ * Each file adds its path, mode, owner, size and time. Binaries of the system, volatile files and missing files add nothing.
+ * A script also adds its text, but only as one of 251 values, because it may contain a password.
  * @param implicitPaths the files and directories that a notify script may load, although it does not name them
- * @param loaded the files to skip, because the agent sends their settings
+ * @param skippedPaths the files to skip, because the agent sends their settings
  */
 export async function sumScripts(
   scripts: readonly Script[],
   implicitPaths: readonly string[],
-  loaded: readonly string[],
+  skippedPaths: readonly string[],
   probes: FileProbes,
 ): Promise<number | undefined> {
   const programs: string[] = await Promise.all(
     uniq(scripts.map(({ words: [program = ''] }) => program))
+      // A script such as `</dev/tcp/127.0.0.1/80` is a redirection of the shell, and names no program.
       .filter(each => !each.startsWith('<'))
       .map(async each =>
         each.includes('/') ? each : ((await searchProgram(each, probes.describeFile))?.path ?? each),
@@ -44,26 +45,29 @@ export async function sumScripts(
   )
   // The working directory of keepalived is unknown.
   if (programs.some(program => !program.startsWith('/'))) return undefined
-  const roots: readonly string[] = scripts.some(({ keyword }) => keyword.startsWith('notify'))
+  const implicitRoots: readonly string[] = scripts.some(({ keyword }) => keyword.startsWith('notify'))
     ? implicitPaths
     : []
   const paths = new Set([
     ...programs,
     ...scripts.flatMap(({ words }) => listPaths(words.join(' '))),
-    ...roots,
+    ...implicitRoots,
   ])
   const lines: string[] = []
+  // The loop also visits the paths that it adds: the files that a script names, and the entries of the implicit directories.
   for (const path of paths) {
     if (paths.size > maxFiles) return undefined
-    if (ofKernel.test(path) || loaded.includes(path)) continue
+    if (ofKernel.test(path) || skippedPaths.includes(path)) continue
     const isNamedScript: boolean = programs.includes(path) || /\.(?:sh|bash|py|pl)$/.test(path)
     const about = await probes.describeFile(path)
     const isScript: boolean = isNamedScript || (about.ok && about.value.firstLine?.startsWith('#!') === true)
     if (!isScript && volatileFilePattern.test(path)) continue
     if (!about.ok && about.kind !== 'missing') return undefined
     if (!about.ok) continue
+    // `changeable` lists the parts of the path that a user other than root can change. `probes.helper` is set in the privileged
+    // helper, which must not let such a user lead it to other files.
     const { type, mode, owner, size, modified, firstLine, changeable } = about.value
-    if (type === 'directory' && roots.some(root => `${path}/`.startsWith(`${root}/`))) {
+    if (type === 'directory' && implicitRoots.some(root => `${path}/`.startsWith(`${root}/`))) {
       const names =
         probes.helper && changeable.length > 0 ? undefined : await probes.listDirectory(path, maxFiles)
       if (!names?.ok) return undefined
@@ -72,9 +76,9 @@ export async function sumScripts(
     const isBinary: boolean = firstLine?.startsWith('\x7fELF') === true
     if (type !== 'file' || (isBinary && ofSystem.test(path))) continue
     lines.push(`${path} ${mode} ${owner} ${size} ${Math.floor(modified / 1000)}`)
+    // Only scripts and other executable text files are read.
     if (isBinary || !(isNamedScript || mode & 0o111)) continue
     const content = await probes.readFile(path, maxBytes)
-    // Only files that root controls may lead the privileged helper to other files.
     if (!content.ok || (probes.helper && changeable.length > 0)) return undefined
     const text: string = content.value.toString('latin1')
     lines.push(checksumOfSecret(text))
@@ -94,7 +98,7 @@ export async function listTestedAddresses(
   const words: string[] = scripts.flatMap(({ keyword, words }) => (keyword === 'script' ? words : []))
   const texts = await Promise.all(uniq(words).map(word => readIfScript(word, probes)))
   const found = texts
-    .flatMap(text => text?.match(address) ?? [])
+    .flatMap(text => text?.match(addressPattern) ?? [])
     .flatMap(each => parseAddress(each)?.text ?? [])
   return {
     tested: undefinedIfEmpty(uniq(found).slice(0, clusterLimits.testedAddresses)),
@@ -116,6 +120,7 @@ async function readIfScript(word: string, probes: FileProbes): Promise<string | 
 
 /** The files that a script names: by their path, or by their name if they are beside it or in /usr/local. */
 async function listUsed(path: string, text: string, probes: FileProbes): Promise<string[]> {
+  // Comments and the targets of `>` do not count.
   const commands: string = text.replace(/^[ \t]*#.*|>[ \t]*[^\s;&|]+/gm, '')
   const words = new Set(commands.match(/[\w.+-]+/g))
   const directories: string[] = [dirname(path), '/usr/local/sbin', '/usr/local/bin'].filter(
@@ -128,6 +133,7 @@ async function listUsed(path: string, text: string, probes: FileProbes): Promise
   return [...listPaths(commands), ...(await Promise.all(near)).flat()]
 }
 
+/** Returns the absolute paths with at least two parts in a text. It skips those in URLs, and those after a variable or a dot. */
 function listPaths(text: string): string[] {
   return text.match(/(?<![\w/:.})])(?:\/[\w.+@-]+){2,}/g) ?? []
 }

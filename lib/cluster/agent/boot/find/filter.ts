@@ -1,4 +1,8 @@
-/** Compares the firewall rules that a boot loads with the active ones, to find marks and redirects that a reboot would lose. */
+/**
+ * Compares the firewall rules that a boot loads with the active ones, to find marks and redirects that a reboot would lose.
+ * An effect of the kind `rules` is one load: `name` is nft, iptables or ip6tables, `value` has the rules, `task` is the unit or
+ * job that loads them, and `place` its file and line. An `obstacle`, such as a disabled unit, keeps the boot from loading them.
+ */
 
 import { familyOf, vipsOf } from '@lvs/host/addresses'
 import { type Boot, type BootEffect, joinSavedIptables, parseSavedNft } from '@lvs/host/boot'
@@ -43,6 +47,9 @@ const sampleClientAddresses = { 4: '203.0.113.251', 6: '2001:db8:ffff::fb' } as 
 /** Units that load rules which the agent does not read. */
 const otherLoaders = /^(?:ferm|shorewall6?|csf|firehol|SuSEfirewall2)\.service$/
 
+/**
+ * Reads the rules after a boot, and the active ones if this user may. With a `gap`, these are incomplete, and count as unknown.
+ */
 export async function readFilters({ usesFirewall }: Roles, boot: Boot): Promise<BootFirewall> {
   const { probes, deadline } = boot.files
   const live = usesFirewall || (await hasNetAdmin(probes)) ? await readFirewall(probes, deadline) : undefined
@@ -52,7 +59,7 @@ export async function readFilters({ usesFirewall }: Roles, boot: Boot): Promise<
   const started: string[] = [...boot.services.started.keys()]
   return {
     loads,
-    saved: started.some(name => otherLoaders.test(name)) ? undefined : load(loads),
+    saved: started.some(name => otherLoaders.test(name)) ? undefined : parseLoads(loads),
     live: live?.ok && live.value.gap === undefined ? live.value.ruleset : undefined,
     hasFirewalld: started.includes('firewalld.service'),
     boot,
@@ -60,7 +67,7 @@ export async function readFilters({ usesFirewall }: Roles, boot: Boot): Promise<
 }
 
 /** Parses the rules that these files and commands load. undefined if the result of the boot is not certain. */
-function load(loads: readonly BootEffect[]): Ruleset | undefined {
+function parseLoads(loads: readonly BootEffect[]): Ruleset | undefined {
   if (loads.some(isUncertain)) return undefined
   const textsOf = (program: string): string[] =>
     loads.flatMap(({ name, value = '' }) => (name === program ? value : []))
@@ -78,13 +85,14 @@ function load(loads: readonly BootEffect[]): Ruleset | undefined {
 /**
  * Finds the file or command of the boot whose rules make `hasWantedRule` true. The result is `restored`, `lost` or `not found`.
  * It is lost if an obstacle keeps the boot from loading them, or if only the active rules have it (`run time`).
+ * @param name the VIP, mark or packet, for the obstacle
  */
 export function findSavedRule(
   name: string,
   hasWantedRule: (ruleset: Ruleset) => boolean,
   { loads, saved, live, hasFirewalld, boot }: BootFirewall,
 ): BootSearchResult {
-  const hasRuleAlone = (effects: readonly BootEffect[]): boolean => hasWantedRule(load(effects) ?? [])
+  const hasRuleAlone = (effects: readonly BootEffect[]): boolean => hasWantedRule(parseLoads(effects) ?? [])
   if (saved === undefined) {
     const place = loads.find(isUncertain)?.place ?? loads[0]?.place
     return place === undefined ? notFound(topics) : concludeUnparsedPlace(place, topics)
@@ -99,6 +107,7 @@ export function findSavedRule(
   )
   const [first] = blocked.values().find(hasRuleAlone) ?? []
   if (first !== undefined) return concludeFromObstacle(first.place, first.obstacle, topics)
+  // firewalld, or a saved rule that the agent does not understand, might still do the same after a boot.
   const isCertain: boolean =
     live !== undefined && hasWantedRule(live) && !hasFirewalld && understandsMarksAndNat(saved)
   return isCertain ? concludeFromObstacle(undefined, { reason: 'run time', name }, topics) : notFound(topics)
@@ -148,7 +157,7 @@ export function findRedirect(vip: string, roles: Roles, filters: BootFirewall): 
 
 /**
  * Checks that a boot restores each firewall mark: each packet that gets the mark at present must get it again.
- * Without its mark, no packet reaches a virtual server.
+ * If no such packet is known, any marked one will do. Without its mark, no packet reaches a virtual server.
  */
 export function findMarks(roles: Roles, filters: BootFirewall): BootNeedResult[] {
   const { instances = [], virtualServers = [] } = roles.director?.model ?? {}
@@ -173,7 +182,7 @@ export function findMarks(roles: Roles, filters: BootFirewall): BootNeedResult[]
           vips.slice(0, 50).flatMap(vip => ['tcp', 'udp'].map(each => makePacket(vip, each, port, roles))),
         )
         .filter(packet => isMarked(ruleset, packet))
-    // A dropped packet is reported separately.
+    // This ignores whether the packet is dropped, which is reported separately.
     const isMarked = (ruleset: Ruleset, packet: Packet): boolean =>
       followMark(ruleset, ['prerouting'], packet)?.mark === mark
     const markedAtPresent: Packet[] = listMarked(filters.live ?? [])
@@ -184,7 +193,7 @@ export function findMarks(roles: Roles, filters: BootFirewall): BootNeedResult[]
     const found: BootSearchResult = findSavedRule(`${mark}`, hasWantedRule, filters)
     if (found.effect !== 'restored' || filters.live !== undefined)
       return { kind: 'mark', name: `${mark}`, ...found }
-    // The saved rule may be for other packets than the active one.
+    // The active rules are unknown, so the saved rule may be for other packets. An entry in `unread` becomes a gap in the result.
     const problem = failure('denied', 'the agent may not compare the saved marks with the active ones', [
       fix('Use --firewall'),
     ])

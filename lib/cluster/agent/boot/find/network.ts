@@ -33,7 +33,8 @@ const supportedKinds = /^(?:bond|bridge|dummy|ip6tnl|ipip|macvlan|vlan)$/
 
 /**
  * Returns the VIPs that a real server, or a director without VRRP, needs as addresses of its own.
- * keepalived itself restores the VIPs that it moves.
+ * keepalived itself restores the VIPs that it moves, but not a second copy of them on the loopback.
+ * `targets` are the services that directors forward to this host. With NAT, they need no VIP.
  */
 export function listOwnVips({ targets, director, interfaces }: Roles): string[] {
   const moved = new Set(vipsOf(director?.model.instances ?? []))
@@ -56,13 +57,16 @@ export async function findVips(roles: Roles, boot: Boot, filters: BootFirewall):
     const local = routes[familyOf(vip)]
     const route = local?.ok ? localRouteOf(vip, local.value) : undefined
     const isTunnelled: boolean = roles.targets.some(target => target.vip === vip && target.method === 'TUN')
+    // The interface for the output. For a VIP that is absent, it is the usual one.
     const device: string = route?.device ?? (!isTunnelled ? 'lo' : familyOf(vip) === 4 ? 'tunl0' : 'ip6tnl0')
+    // Without a local route, this host does not have the VIP at present, so the firewall may deliver its packets.
     const isRedirected: boolean = local?.ok === true && route === undefined
     const found: BootSearchResult = findAddress([vip, route?.address ?? vip], route?.device, boot)
     const redirect =
       isRedirected && found.effect !== 'restored' ? findRedirect(vip, roles, filters) : undefined
-    const isBetter: boolean = redirect?.effect === 'restored' || redirect?.obstacle?.reason === 'run time'
-    return { kind: 'vip', name: vip, device, ...(redirect && isBetter ? redirect : found) }
+    // The redirect only counts if the saved rules have it, or if the active ones do (`run time`).
+    const usesRedirect: boolean = redirect?.effect === 'restored' || redirect?.obstacle?.reason === 'run time'
+    return { kind: 'vip', name: vip, device, ...(redirect && usesRedirect ? redirect : found) }
   })
 }
 
@@ -75,17 +79,21 @@ function findAddress(names: readonly string[], device: string | undefined, boot:
   const effects = selectBootEffects(boot, 'address', ...names, '*')
   const labels: string[] = effects.flatMap(({ isUndone, value }) => (isUndone ? [] : (value ?? [])))
   const isOn = (label: string, name: string): boolean => label === name || label.startsWith(`${name}:`)
-  const own = effects
+  // An effect on all addresses of an interface only counts if another effect adds this address there.
+  const relevant = effects
     .filter(
       ({ name, value }) => name !== '*' || value === undefined || labels.some(label => isOn(label, value)),
     )
     .map(effect =>
       device === undefined || isOn(effect.value ?? '', device) ? effect : { ...effect, isSure: false },
     )
-  return weighEffects(own, topics)
+  return weighEffects(relevant, topics)
 }
 
-/** Returns the interfaces that keepalived or the VIPs of a real server need, with their parent interfaces. */
+/**
+ * Returns the interfaces that keepalived or the VIPs of a real server need, with their parent interfaces (`below`).
+ * It omits the loopback, and the vmacs that keepalived creates itself (`ownInterface`).
+ */
 export function listInterfaces(roles: Roles): Interface[] {
   const { director, interfaces, targets } = roles
   const ofKeepalived = new Set(director?.model.instances.map(({ ownInterface }) => ownInterface))
@@ -99,6 +107,7 @@ export function listInterfaces(roles: Roles): Interface[] {
       interfaces.some(link => link.name === name && link.flags.includes('UP')),
     ),
   ])
+  // The loop also visits the names that it adds, so it finds the parents of parents.
   for (const name of names) names.add(findNamed(interfaces, name)?.below ?? name)
   return interfaces.filter(link => names.has(link.name) && !ofKeepalived.has(link.name) && !isLoopback(link))
 }
@@ -110,6 +119,7 @@ function listFacing({ targets, interfaces, gateways }: Roles): string[] {
   return uniq([...vips].flatMap(vip => findDirectorFacingLinks(vip, rips, interfaces)))
 }
 
+/** Checks that a boot creates each needed interface. Hardware and the veth of a container exist by themselves. */
 export function findInterfaces(roles: Roles, boot: Boot): BootNeedResult[] {
   const virtual = listInterfaces(roles).filter(link => !isPreexistingInterface(link))
   return virtual.map(({ name, kind: type = '' }) => {
@@ -128,41 +138,47 @@ export function findAddresses(roles: Roles, boot: Boot): BootNeedResult[] {
   const { director, interfaces } = roles
   const facing: string[] = listFacing(roles)
   const moving = new Set([...listOwnVips(roles), ...vipsOf(director?.model.instances ?? [])])
-  const own = (link: Interface): string[] =>
+  const listFixedAddresses = (link: Interface): string[] =>
     link.addresses.flatMap(({ address, scope }) =>
       scope === 'global' && !moving.has(address) ? address : [],
     )
   const needed = new Set([
     ...(director === undefined
       ? []
-      : listSources(director.model, name => interfaces.filter(link => link.name === name).flatMap(own))),
+      : listSources(director.model, name =>
+          interfaces.filter(link => link.name === name).flatMap(listFixedAddresses),
+        )),
     ...interfaces
       .filter(({ name }) => facing.includes(name))
-      .flatMap(own)
+      .flatMap(listFixedAddresses)
       .slice(0, 100),
   ])
-  return [...needed].flatMap(name => {
-    const [holding] = findAddressAssignments(name, interfaces)
+  return [...needed].flatMap(address => {
+    const [holding] = findAddressAssignments(address, interfaces)
     if (holding === undefined) return []
-    const need: BootRequirement = { kind: 'address', name, device: holding.interface.name }
+    const need: BootRequirement = { kind: 'address', name: address, device: holding.interface.name }
     const found: BootSearchResult =
-      holding.address.dynamic && familyOf(name) === 4
+      // A dynamic IPv4 address returns if its interface uses DHCP (`lease`). The filter drops mere mentions of the interface.
+      holding.address.dynamic && familyOf(address) === 4
         ? weighEffects(
             selectBootEffects(boot, 'lease', holding.interface.name).filter(({ kind }) => kind === 'lease'),
             topics,
           )
-        : findAddress([name], holding.interface.name, boot)
-    // The manager of a container usually sets its first address.
+        : findAddress([address], holding.interface.name, boot)
+    // The manager of a container usually sets its first address. So it is no problem if no file of the boot names that.
     const isOfManager: boolean =
       holding.interface.kind === 'veth' &&
-      own(holding.interface).find(each => familyOf(each) === familyOf(name)) === name
+      listFixedAddresses(holding.interface).find(each => familyOf(each) === familyOf(address)) === address
     return isOfManager && found.effect === 'not found' && found.place === undefined
       ? []
       : { ...need, ...found }
   })
 }
 
-/** Lists the source addresses of the adverts and of the health checks. */
+/**
+ * Lists the source addresses of the adverts and of the health checks.
+ * Without unicast_src_ip, an IPv4 instance uses the first IPv4 address of its interface.
+ */
 function listSources(
   { instances, virtualServers }: Model,
   addressesOf: (name: string) => string[],
@@ -188,8 +204,9 @@ export async function findGateways(
   const facts: BootNeedResult[] = []
   for (const family of new Set(gateways.map(familyOf))) {
     const routes = await readDefaultRoutes(family, boot.files.probes, boot.files.deadline)
-    const shown: string = routes.ok ? JSON.stringify(routes.value) : ''
-    for (const name of new Set(gateways.filter(gateway => shown.includes(`"${gateway}"`)))) {
+    // Only a gateway that is in a default route at present must be restored.
+    const routesText: string = routes.ok ? JSON.stringify(routes.value) : ''
+    for (const name of new Set(gateways.filter(gateway => routesText.includes(`"${gateway}"`)))) {
       const rivals = selectBootEffects(boot, 'gateway').filter(
         effect => effect.name === '*' || familyOf(effect.name) === family,
       )
@@ -202,6 +219,7 @@ export async function findGateways(
         topics,
       )
       const link = interfaces.find(link => isInNetwork(name, link))
+      // DHCP or a router advertisement may set the route, so a gateway that was not found is not reported then.
       const mayBeLeased: boolean =
         link?.addresses.some(address => address.dynamic && address.family === family) === true
       if (found.effect !== 'not found' || !mayBeLeased)

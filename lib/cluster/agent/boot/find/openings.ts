@@ -38,6 +38,7 @@ export async function findOpenings(roles: Roles, filters: BootFirewall): Promise
   const { boot, hasFirewalld, saved, loads } = filters
   const usesConntrack: boolean = (await boot.files.read('/proc/sys/net/ipv4/vs/conntrack'))?.trim() === '1'
   const all = [...new Map(listRequiredPackets(roles, usesConntrack))].slice(0, maxPackets)
+  // firewalld has its own permanent configuration, which is compared instead of the rules.
   if (hasFirewalld)
     return compareFirewalld(
       all.flatMap(([, own]) => own),
@@ -55,15 +56,20 @@ export async function findOpenings(roles: Roles, filters: BootFirewall): Promise
       compareNat(name, traced, filters),
       compareFilter(name, traced, saved, filters),
     ])
+    // The first result that is not restored wins. Otherwise an `unknown` becomes a doubt, and else the first restored one counts.
     const facts: BootSearchResult[] = found.filter(each => typeof each === 'object')
-    const open = facts.find(({ effect }) => effect !== 'restored')
-    if (open === undefined && found.includes('unknown')) return noteDoubt(name)
-    return (open ? [open] : facts.slice(0, 1)).map(result => ({ kind: 'filter', name, ...result }))
+    const unrestored = facts.find(({ effect }) => effect !== 'restored')
+    if (unrestored === undefined && found.includes('unknown')) return noteDoubt(name)
+    return (unrestored ? [unrestored] : facts.slice(0, 1)).map(result => ({
+      kind: 'filter',
+      name,
+      ...result,
+    }))
   })
 }
 
 /**
- * Checks that a boot restores the NAT of this packet.
+ * Checks that a boot restores the NAT of this packet. A translation that only the saved rules have gives `not found`.
  * Returns undefined if no rule changes its address or port, or if the active rules are unknown.
  */
 function compareNat(
@@ -77,13 +83,17 @@ function compareNat(
     return `${stop.how} ${stop.to} ${follow(ruleset, hooks, packet)?.how}`
   }
   const { live, saved = [], loads } = filters
-  const now = live && describe(live)
-  if (now !== undefined) return findSavedRule(name, ruleset => describe(ruleset) === now, filters)
+  const liveNat = live && describe(live)
+  if (liveNat !== undefined) return findSavedRule(name, ruleset => describe(ruleset) === liveNat, filters)
   if (live === undefined || describe(saved) === undefined) return undefined
   return concludeUnparsedPlace(loads[0]?.place ?? name, topics)
 }
 
-/** Checks that the rules after a boot let this packet pass. `not needed`: they drop nothing, or the active ones drop it too. */
+/**
+ * Checks that the rules after a boot let this packet pass. `not needed`: they drop nothing, or the active ones drop it too.
+ * If they certainly drop it, it is lost (`run time`). If a rule that the agent does not understand decides, the result is
+ * `not found` while the active rules let the packet pass, and otherwise `unknown`.
+ */
 function compareFilter(
   name: string,
   { hooks, packet }: PacketToTrace,
@@ -103,14 +113,16 @@ function compareFilter(
   const { source: _, ...ofAnybody } = packet
   const general: Packet = packet.sourcePort === undefined ? ofAnybody : packet
   if (live !== undefined && isDropped(live, hooks, general)) return 'not needed'
-  const isOpen: boolean = live !== undefined && passes(live)
-  if (isDropped(saved, hooks, isOpen ? packet : general))
+  const passesAtPresent: boolean = live !== undefined && passes(live)
+  // If the sample passes at present, its loss is enough. Otherwise the saved rules must drop the packet from any source.
+  if (isDropped(saved, hooks, passesAtPresent ? packet : general))
     return concludeFromObstacle(place, { reason: 'run time', name }, topics)
-  return isOpen ? concludeUnparsedPlace(place, topics) : 'unknown'
+  return passesAtPresent ? concludeUnparsedPlace(place, topics) : 'unknown'
 }
 
 /**
- * Yields the packets that the cluster needs, by name, each with the netfilter hooks that it passes.
+ * Yields the packets that the cluster needs, by name, each with the netfilter hooks that it passes: the VRRP adverts, the first
+ * packet of a client to each service, and with NAT the request to each real server and its responses.
  * @param usesConntrack net.ipv4.vs.conntrack
  */
 function* listRequiredPackets(
@@ -174,14 +186,15 @@ async function compareFirewalld(
             (items?.split(' ') ?? [rule]).map(item => `${/\S+/.exec(zone)?.[0]} ${item}`),
         ),
       )
-  const [now, permanent] = [await list(), await list('--permanent')]
-  if (now === undefined || permanent === undefined) {
+  const [runtime, permanent] = [await list(), await list('--permanent')]
+  if (runtime === undefined || permanent === undefined) {
     const problem = failure('denied', 'only root may ask firewalld whether its rules are permanent')
     files.unread.set('rules', { topic: 'openings', problem })
     return []
   }
   const ports = new Set(packets.map(({ packet: { port, protocol } }) => `${port}/${protocol}`))
-  const names = now
+  // Each entry is `ZONE ITEM`. A numeric port only counts if the cluster needs it. Any service, protocol or rich rule counts.
+  const names = runtime
     .filter(each => !permanent.includes(each))
     .map(each => each.split(' ')[1] ?? '')
     .filter(item => ports.has(item) || !/^\d+\//.test(item))

@@ -36,10 +36,11 @@ const launcherUnitPattern = /^(?:cron|crond|atd|ssh|sshd|rc-local|getty@.*|user@
 
 /**
  * Checks that a boot starts keepalived with its present file. Its own scripts cannot do that, so their effects do not count.
- * `isExtra`: keepalived.service would start it with another file.
+ * `manager` names its container, or a unit other than keepalived.service. `isExtra`: keepalived.service would use another file,
+ * so only a command that names this file counts.
  */
-export async function findKeepalived({ location }: OwnKeepalived, whole: Boot): Promise<BootNeedResult> {
-  const boot: Boot = { ...whole, effects: whole.effects.filter(({ task }) => task !== ofKeepalived) }
+export async function findKeepalived({ location }: OwnKeepalived, fullBoot: Boot): Promise<BootNeedResult> {
+  const boot: Boot = { ...fullBoot, effects: fullBoot.effects.filter(({ task }) => task !== ofKeepalived) }
   const { manager, isExtra, path } = location
   const need: BootRequirement = { kind: 'keepalived', name: 'keepalived' }
   if (manager?.unit !== undefined) return { ...need, ...(await findService(manager.unit, boot)) }
@@ -52,12 +53,17 @@ export async function findKeepalived({ location }: OwnKeepalived, whole: Boot): 
   return { ...need, ...found, obstacle }
 }
 
-/** Finds what starts a service at boot. A script of the boot, or of keepalived, may start a service that is not enabled. */
+/**
+ * Finds what starts a service at boot. It is restored if an effect of the boot starts it: a script of the boot, or of keepalived,
+ * may start a service that is not enabled. Otherwise the result says why not: it is disabled or masked, its script cannot run,
+ * or it is transient (from systemd-run).
+ */
 async function findService(name: string, boot: Boot): Promise<BootSearchResult> {
-  const [service, unit] = [await boot.services.explain(name), await boot.services.load(name)]
+  // `startFile` has the `path` of the unit or init script, and an `obstacle` if that is not enabled. undefined: neither exists.
+  const [startFile, unit] = [await boot.services.explain(name), await boot.services.load(name)]
   const aliases = boot.services.started.values().filter(({ identity }) => identity === unit?.identity)
   const bare: string = name.replace(/\.service$/, '')
-  // Only a daemon that detaches from its script outlives it.
+  // A script may run the program itself. Only a daemon that detaches outlives it, which is only certain for these two programs.
   const launches = selectBootEffects(boot, 'program', bare)
     .filter(({ task }) => task !== name && !task.endsWith('.service'))
     .map(effect => ({
@@ -66,23 +72,26 @@ async function findService(name: string, boot: Boot): Promise<BootSearchResult> 
     }))
   const starts = selectBootEffects(boot, 'service', name, ...aliases.map(alias => alias.name))
   const found: BootSearchResult = weighEffects(
-    [...starts, ...(service?.obstacle || !service ? launches : [])],
+    // Such a launch only counts if no enabled service exists.
+    [...starts, ...(startFile?.obstacle || !startFile ? launches : [])],
     topics,
   )
-  // A script that cannot run explains more than the failure of its unit.
+  // A script that cannot run, such as one with CR LF, explains more than the failure of its unit. Its obstacle has a `line`.
   const brokenScript = boot.effects.find(
-    ({ obstacle }) => obstacle?.name === service?.path && obstacle?.line !== undefined,
+    ({ obstacle }) => obstacle?.name === startFile?.path && obstacle?.line !== undefined,
   )
   if (found.effect === 'restored') return found
-  if (service?.obstacle !== undefined) {
-    const certain: BootSearchResult = concludeFromObstacle(service.path, service.obstacle, topics)
+  if (startFile?.obstacle !== undefined) {
+    const certain: BootSearchResult = concludeFromObstacle(startFile.path, startFile.obstacle, topics)
+    // With a `place`, something else in the boot may start the service, so the loss is not certain.
     return found.effect === 'not found' && found.place !== undefined
       ? { ...certain, effect: 'not found' }
       : certain
   }
-  if (service !== undefined)
+  // The service is enabled, so no unreadable file could change the result: it has no topics.
+  if (startFile !== undefined)
     return brokenScript
-      ? concludeFromObstacle(service.path, brokenScript.obstacle, [])
+      ? concludeFromObstacle(startFile.path, brokenScript.obstacle, [])
       : { ...found, topics: [] }
   const isTransient: boolean = (await boot.files.list('/run/systemd/transient')).includes(name)
   return isTransient
@@ -95,6 +104,7 @@ async function findContainer(
   { engine, id }: Pick<KeepalivedManager, 'engine' | 'id'>,
   boot: Boot,
 ): Promise<BootSearchResult> {
+  // `cri`: Kubernetes runs the container.
   if (engine === 'cri')
     return concludeFromObstacle(undefined, { reason: 'unknown form', name: 'Kubernetes' }, [])
   const about = { name: id?.slice(0, 12) ?? 'NAME', detail: engine ?? 'docker' }
@@ -108,7 +118,8 @@ async function findContainer(
 }
 
 /**
- * Checks that a boot starts the program behind each service port.
+ * Checks that a boot starts the program behind each service port. `local` are the services that a director serves itself, and
+ * `targets` those that are forwarded to this host. The control groups of the sockets show the units, and the worst result counts.
  * If a service is stopped for the maintenance, its configuration files show its port.
  */
 export async function findServices(
@@ -126,7 +137,7 @@ export async function findServices(
       ports.set(`${service.protocol} ${service.port}`, { port: service.port, mayWait: false })
   if (ports.size === 0) return []
   const owners = await listOwners(boot)
-  const configured = new Map<string, Promise<string[]>>()
+  const settingsCache = new Map<string, Promise<string[]>>()
   const facts: BootNeedResult[] = []
   for (const [name, { port, mayWait }] of ports.entries().take(maxPorts)) {
     const groups: string[] = [...(owners.get(name) ?? [])].slice(0, 20)
@@ -135,7 +146,7 @@ export async function findServices(
     const found =
       known.find(({ effect }) => effect !== 'restored') ??
       known[0] ??
-      (await findByPort(port, configured, boot))
+      (await findByPort(port, settingsCache, boot))
     // A notify script may only start this program when the director gets the VIP. Then the boot need not start it.
     const waitsForVip: boolean = mayWait && !owners.has(name) && found.effect !== 'restored'
     if (!waitsForVip) facts.push({ kind: 'service', name, ...found })

@@ -44,6 +44,7 @@ interface BootValue {
 /** Returns `restored`, `lost` or `not found` for each needed sysctl, except those that keep the default of the kernel. */
 export async function findSettings(roles: Roles, boot: Boot): Promise<BootNeedResult[]> {
   const isBuiltIn: boolean = !(await listModules(boot)).has('ip_vs')
+  // The sysctls of IPVS only exist with ip_vs. `boot.modules` are those that the boot loads before it applies sysctl.d.
   const existsEarly: boolean = isBuiltIn || boot.modules.keys().some(name => /^(?:ip_vs|xt_ipvs)/.test(name))
   const facts = (await listSettings(roles, boot)).flatMap(setting => {
     const found = findSetting(setting, !setting.key.includes('/vs/') || existsEarly, boot)
@@ -74,8 +75,9 @@ async function listModules({ files }: Boot): Promise<Set<string>> {
 }
 
 /**
- * Finds what restores a sysctl at boot.
- * Returns undefined if it has the default of the kernel, both at present and after a boot.
+ * Finds what restores a sysctl at boot. It predicts all values that sysctl.d (`boot.assignments`) and the scripts may leave.
+ * If all fit, the setting is restored, or undefined for the default of the kernel. If only some fit, it is `not found`.
+ * If none fits, it tries which repair would help, and names that as the obstacle. `name` in the result is the key that is wrong.
  * @param existsEarly its module is loaded before the boot applies sysctl.d
  */
 function findSetting(
@@ -85,8 +87,8 @@ function findSetting(
 ): (BootSearchResult & { readonly name?: string }) | undefined {
   const fits = ({ value }: BootValue): boolean =>
     value === setting.value || setting.alike?.includes(value) === true
-  // The keys of IPVS only exist with its module.
-  const loading = new Set([
+  // The keys of IPVS only exist with its module. If that is loaded late, a write is only sure in a task that loads it.
+  const tasksWithModule = new Set([
     ofKeepalived,
     ...selectBootEffects(boot, 'module', 'ip_vs').flatMap(effect => (effect.isSure ? effect.task : [])),
   ])
@@ -94,7 +96,7 @@ function findSetting(
     .filter(({ name }) =>
       [setting.key, setting.alias, setting.ofInterface].some(key => key && matches(name, key)),
     )
-    .map(effect => (existsEarly || loading.has(effect.task) ? effect : { ...effect, isSure: false }))
+    .map(effect => (existsEarly || tasksWithModule.has(effect.task) ? effect : { ...effect, isSure: false }))
   const running: BootEffect[] = writes.filter(({ obstacle }) => obstacle === undefined)
   const files: readonly SysctlAssignment[] = existsEarly ? boot.assignments : []
   const possible: BootValue[] = predict(setting, files, running)
@@ -102,26 +104,32 @@ function findSetting(
   if (bad === undefined)
     return good?.place === undefined ? undefined : { effect: 'restored', place: good.place }
   if (good !== undefined) return concludeUnparsedPlace(bad.place ?? good.place ?? '', topics)
+  // A text that the agent cannot interpret may set the value, or load ip_vs. Then the loss is not certain.
   const word: string = setting.key.split('/').at(-1) ?? ''
   const [mention] = [word, swapSeparators(setting.key), ...(existsEarly ? [] : ['ip_vs'])]
     .flatMap(each => selectBootEffects(boot, 'mention', each))
     .filter(effect => !effect.obstacle)
   const doubtIfMentioned = (found: BootSearchResult): BootSearchResult =>
     mention === undefined ? found : { ...found, effect: 'not found' }
-  // The boot gives a wrong value. Find the reason: a blocked script, ip_vs loaded too late, or an unread /etc/sysctl.conf.
+  // Would the value fit if one blocked task could run?
   const prevented: BootEffect[] = writes.filter(({ obstacle }) => obstacle)
   for (const blocked of Map.groupBy(prevented, ({ task }) => task).values()) {
     const [fixed, ...others] = predict(setting, files, [...running, ...blocked])
     if (fixed && [fixed, ...others].every(fits))
       return doubtIfMentioned(concludeFromObstacle(fixed.place, blocked[0]?.obstacle, topics))
   }
-  const early = predict(setting, boot.assignments, running).find(fits)
-  if (early)
-    return doubtIfMentioned(concludeFromObstacle(early.place, { reason: 'no module', name: 'ip_vs' }, topics))
-  const whole = predict(setting, [...boot.assignments, ...boot.ofSysctlConf], running).find(fits)
+  // Would it fit if ip_vs were loaded before sysctl.d is applied?
+  const withModule = predict(setting, boot.assignments, running).find(fits)
+  if (withModule)
+    return doubtIfMentioned(
+      concludeFromObstacle(withModule.place, { reason: 'no module', name: 'ip_vs' }, topics),
+    )
+  // Would it fit with /etc/sysctl.conf? systemd only reads that through the link 99-sysctl.conf in sysctl.d.
+  const withSysctlConf = predict(setting, [...boot.assignments, ...boot.ofSysctlConf], running).find(fits)
   const isLinked: boolean = boot.assignments.some(({ place }) => place.includes('/99-sysctl.conf:'))
-  if (whole && !isLinked)
-    return concludeFromObstacle(whole.place, { reason: 'not read', name: sysctlConf }, topics)
+  if (withSysctlConf && !isLinked)
+    return concludeFromObstacle(withSysctlConf.place, { reason: 'not read', name: sysctlConf }, topics)
+  // Either nothing sets the key, or a place sets another value.
   if (bad.place === undefined) return mention ? weighEffects([mention], topics) : notFound(topics)
   const obstacle = { reason: 'other value', name: bad.place, detail: bad.value } as const
   return {
@@ -138,11 +146,12 @@ function predict(
 ): BootValue[] {
   const { key, alias = key, ofInterface, initial } = setting
   // A task leaves its last certain value, or a later uncertain one. The slices only bound the number of candidates.
-  const read = (keys: readonly string[], before: BootValue): BootValue[] => {
+  const applyWrites = (keys: readonly string[], before: BootValue): BootValue[] => {
     const ofTasks = new Map<string, BootValue[]>()
     let isReplaced = false
     for (const { name, value = '', place, task, isSure } of writes) {
       if (!keys.some(key => matches(name, key))) continue
+      // A value that is no number, such as an unknown variable, becomes -1, which never fits.
       const numbers: string = readNumbers(value, initial.split(' ').length) ?? '-1'
       const written: BootValue = { key: before.key, value: numbers, place }
       ofTasks.set(task, isSure ? [written] : [...(ofTasks.get(task) ?? []).slice(-9), written])
@@ -150,19 +159,21 @@ function predict(
     }
     return [...ofTasks.values(), isReplaced ? [] : [before]].flat().slice(-50)
   }
-  const general: BootValue[] = read(
+  const general: BootValue[] = applyWrites(
     [key, alias],
-    readFiles(key, setting, files) ?? readFiles(alias, setting, files) ?? { key, value: initial },
+    findInFiles(key, setting, files) ?? findInFiles(alias, setting, files) ?? { key, value: initial },
   )
   if (ofInterface === undefined) return general
   // An interface inherits the default when it appears.
   const inherited =
-    readFiles(ofInterface, setting, files) ?? readFiles(key.replace('/all/', '/default/'), setting, files)
-  const values: BootValue[] = read([ofInterface], { value: initial, ...inherited, key: ofInterface })
+    findInFiles(ofInterface, setting, files) ?? findInFiles(key.replace('/all/', '/default/'), setting, files)
+  const values: BootValue[] = applyWrites([ofInterface], { value: initial, ...inherited, key: ofInterface })
+  // The larger of the values for all interfaces and for this one counts.
   return general.flatMap(one => values.map(other => (Number(other.value) > Number(one.value) ? other : one)))
 }
 
-function readFiles(
+/** Returns the value that these files of sysctl.d give to a key, or undefined if they give it no number. */
+function findInFiles(
   key: string,
   { initial }: Sysctl,
   files: readonly SysctlAssignment[],
@@ -223,6 +234,7 @@ async function readOfInterface(name: string, device: string, boot: Boot): Promis
   return { key, ofInterface, value: `${Math.max(...values.map(each => Number(each ?? 0)))}`, initial: '0' }
 }
 
+/** Returns arp_ignore and arp_announce for the interfaces on which ARP requests for the VIPs of a real server arrive. */
 async function listArp(roles: Roles, boot: Boot): Promise<Sysctl[]> {
   // A director without VRRP has VIPs of its own too, but it may answer for them.
   const served = new Set(roles.targets.map(({ vip }) => vip))
@@ -230,7 +242,9 @@ async function listArp(roles: Roles, boot: Boot): Promise<Sysctl[]> {
   const devices = new Set(vips.flatMap(vip => findDirectorFacingLinks(vip, [], roles.interfaces)))
   // The VIP script resets these sysctls when it removes the VIP.
   // If the VIP is present, a value of 0 means that the firewall does this job.
-  const isStopped: boolean = vips.every(vip => findAddressAssignments(vip, roles.interfaces).length === 0)
+  const areVipsRemoved: boolean = vips.every(
+    vip => findAddressAssignments(vip, roles.interfaces).length === 0,
+  )
   const settings: Sysctl[] = []
   for (const device of devices)
     for (const [name, usual, alike] of [
@@ -238,7 +252,7 @@ async function listArp(roles: Roles, boot: Boot): Promise<Sysctl[]> {
       ['arp_announce', '2', ['2']],
     ] as const) {
       const live: Sysctl = await readOfInterface(name, device, boot)
-      if (live.value !== '0' || isStopped)
+      if (live.value !== '0' || areVipsRemoved)
         settings.push({ ...live, value: live.value === '0' ? usual : live.value, alike })
     }
   return settings

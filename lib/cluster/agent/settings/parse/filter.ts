@@ -23,7 +23,7 @@ const managedChain: RegExp =
 /** The most rules of a chain that are listed. A longer chain only shows that it has changed. */
 const maxRules: number = 300
 /** A chain that drops more senders than this is a ban list. */
-const fewBans: number = 10
+const maxOutsideBanList: number = 10
 
 /**
  * Returns the policies and rules of a firewall as settings.
@@ -35,7 +35,8 @@ export function listFilterSettings(ruleset: Ruleset, networks: readonly string[]
     if (managedChain.test(`${chain.table} ${chain.name}`)) return []
     const name: string = nameChain(chain)
     const isBanList: boolean =
-      chain.rules.filter(dropsSenders).flatMap(rule => listValues(rule.conditions, 'source')).length > fewBans
+      chain.rules.filter(dropsSenders).flatMap(rule => listValues(rule.conditions, 'source')).length >
+      maxOutsideBanList
     const rules = chain.rules.flatMap((rule): Setting | [] => {
       const kept: FirewallRule | undefined = withoutBans(rule, near, isBanList)
       const isManaged: boolean = rule.actions.some(
@@ -45,6 +46,7 @@ export function listFilterSettings(ruleset: Ruleset, networks: readonly string[]
       return {
         name: `${name} rule`,
         value: formatRule(kept, chain),
+        // A rule does not replace another one with its name (`isItem`), and its position matters (`isOrdered`).
         label: labelSnat(rule),
         isItem: true,
         isOrdered: true,
@@ -62,7 +64,10 @@ export function listFilterSettings(ruleset: Ruleset, networks: readonly string[]
   })
 }
 
-/** Returns `SNAT` and the senders for a rule that translates all packets of its senders, and undefined for any other rule. */
+/**
+ * Returns `SNAT` and the senders for a rule that translates all packets of its senders, and undefined for any other rule.
+ * Such a rule may select by interface and family, and exclude anything but senders. The action `source` is SNAT or MASQUERADE.
+ */
 function labelSnat({ conditions, actions }: FirewallRule): string | undefined {
   const isGeneral: boolean = conditions.every(({ on, not }) =>
     not ? on !== 'source' : ['source', 'in', 'out', 'family'].includes(on),
@@ -72,6 +77,7 @@ function labelSnat({ conditions, actions }: FirewallRule): string | undefined {
     : undefined
 }
 
+/** Returns a name such as `iptables -t nat PREROUTING`. `table` begins with the program that has listed the chain. */
 function nameChain({ table, name }: Chain): string {
   const [program = '', ...rest] = table.split(' ')
   return `${/^ip6?tables/.test(program) ? programIn(program, rest) : table} ${name}`
@@ -85,7 +91,7 @@ function dropsSenders({ conditions, actions }: FirewallRule): boolean {
 
 /**
  * Removes the bans of remote addresses from a rule, and returns undefined if nothing remains.
- * Outside a long ban list, a whole network counts as a setting.
+ * An address in the networks of this host (`near`) always stays. Outside a long ban list, a whole network stays too.
  */
 function withoutBans(
   rule: FirewallRule,
@@ -107,8 +113,9 @@ function withoutBans(
 const freeText: RegExp = /(--(?:hex-)?string) (?:"(?:\\.|[^"\\])*"|\S+)/g
 const comment: RegExp = /-m comment --comment (?:"(?:\\.|[^"\\])*"|\S+) ?/g
 
+/** Formats a rule without its comment. What the text omits, such as a string to match, only counts through a checksum. */
 function formatRule(rule: FirewallRule, { table }: Chain): string {
-  // These programs only show a handle, which changes with each reload.
+  // For these programs, `rule.text` is only a handle, which changes with each reload. So the text comes from the parsed rule.
   if (/^(?:nft|tc) /.test(table)) {
     const words: string = describeRule(rule)
     const isComplete: boolean =

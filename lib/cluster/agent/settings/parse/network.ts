@@ -52,6 +52,7 @@ export function listLinkSettings(links: readonly Fields[], queues: string | unde
       qdisc: queues === undefined ? undefined : chosen.join(', ') || 'the default',
       ...Object.fromEntries(details.map(key => [key, data[key]])),
     }
+    // `isOwn`: each host has its own value. `isOptional`: its absence proves nothing.
     const block = Object.entries(values).flatMap(([key, value]): Setting | [] =>
       typeof value === 'string' || typeof value === 'number'
         ? { name: key, value: `${value}`, isOwn: key === 'MAC address', isOptional: key === 'qdisc' }
@@ -76,7 +77,10 @@ export function listAddressSettings(links: readonly Fields[]): Setting[] {
   )
 }
 
-/** Matches the routes and rules of daemons. keepalived moves its own with the VIPs, and routing daemons follow their peers. */
+/**
+ * Matches the routes and rules of daemons. keepalived moves its own with the VIPs, and routing daemons follow their peers.
+ * 18 and 112 are the numbers that keepalived uses, which ip prints if it has no name for them.
+ */
 const ofDaemon: RegExp = / proto (?:keepalived|18|112|bgp|bird|zebra|ospf|isis|rip|babel|redirect)\b/
 
 /**
@@ -86,6 +90,7 @@ const ofDaemon: RegExp = / proto (?:keepalived|18|112|bgp|bird|zebra|ospf|isis|r
 export function parseRouteSettings(text: string, networks: readonly string[]): Setting[] {
   const near: AddressRange[] = networks.map(readAddressRange)
   return splitLines(text.replaceAll('\n\t', ' ')).flatMap((line): Setting | [] => {
+    // The kernel adds these routes by itself, for each address and each interface.
     const followsAddress: boolean = / table local .*proto kernel|^fe80::/.test(line)
     const [, dropped] = /^(?:blackhole|unreachable|prohibit) ([\da-f.:]+)(?: |$)/.exec(line) ?? []
     const isBan: boolean =
