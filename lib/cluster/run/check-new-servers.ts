@@ -34,14 +34,17 @@ export interface EvidenceSources {
   readonly confirmed?: readonly string[]
 }
 
-/** Returns the readiness of the new real servers, as one list for each file. Each host is queried once. */
+/**
+ * Returns the readiness of the new real servers, as one list for each file. Each host is queried once, for all its services.
+ * In a file, `source` is the director that will load it, and `next` its new configuration.
+ */
 export async function askNewServers(
   files: readonly PendingReload[],
   cluster: Cluster,
   sources: EvidenceSources,
 ): Promise<Readiness[][]> {
   const { site = emptySite, options } = sources.asking ?? {}
-  const found = files.map(file => {
+  const serversOfFiles = files.map(file => {
     const servers: NewServer[] = listNewServers(file, cluster, site.services)
     if (servers.length === 0) return []
     const hosts: Map<string, NamedHost> = indexHosts(file, cluster, site)
@@ -49,18 +52,18 @@ export async function askNewServers(
     return servers.map(server => ({ server, host: hosts.get(server.address) ?? file.source }))
   })
   // If there are too many hosts, query first the servers that do not serve clients yet.
-  const urgent = found
+  const urgent = serversOfFiles
     .flat()
     .toSorted((one, other) => +one.server.servesAlready - +other.server.servesAlready)
-  const hosts = [...Map.groupBy(urgent, ({ host }) => host.name).values()]
-  const gathered = await runInTurns([...hosts.entries()], async ([at, same]) => {
+  const byHost = [...Map.groupBy(urgent, ({ host }) => host.name).values()]
+  const gathered = await runInTurns([...byHost.entries()], async ([at, ofHost]) => {
     const isTooMany: boolean = options !== undefined && at >= options['max-hosts']
-    const servers: NewServer[] = same.map(({ server }) => server)
-    return same[0] && gatherEvidence(same[0].host, servers, isTooMany, cluster, sources)
+    const servers: NewServer[] = ofHost.map(({ server }) => server)
+    return ofHost[0] && gatherEvidence(ofHost[0].host, servers, isTooMany, cluster, sources)
   })
   const evidence = new Map(gathered.map(each => [each?.name, each]))
-  const working: CheckResult[] = hosts.length === 0 ? [] : listResultsOfWorkingNatServers(cluster, sources)
-  return found.map(servers =>
+  const working: CheckResult[] = byHost.length === 0 ? [] : listResultsOfWorkingNatServers(cluster, sources)
+  return serversOfFiles.map(servers =>
     servers.flatMap(({ server, host }) => {
       const own: NewServerEvidence | undefined = evidence.get(host.name)
       return own === undefined ? [] : findReadiness(server, own, working)
@@ -80,6 +83,7 @@ function indexHosts({ next, source }: PendingReload, cluster: Cluster, site: Sit
       [host.name, ...host.addresses].map(key => [key, host] as const),
     ),
   )
+  // Plan a cluster with only this director and its new file, to get the same hosts and names as a later run.
   const planned: RealServerHost[] = listRealServers(
     directors,
     listVirtualServices(directors),
@@ -118,6 +122,7 @@ async function gatherEvidence(
 ): Promise<NewServerEvidence> {
   const names: string[] = [name, ...addresses, ...addressesOf(servers)]
   const isConfirmed: boolean = confirmed.some(each => names.includes(parseAddress(each)?.text ?? each))
+  // `held`: the VIPs that this host has at present, if it is a director.
   const host = { name, held: listHeld(cluster, name), isConfirmed }
   const useSnapshot = (silence: string): NewServerEvidence => ({
     ...host,
@@ -149,7 +154,9 @@ function listResults(name: string, snapshot: EvidenceSources['snapshot']): Check
   )
 }
 
+/** Returns the results of the present NAT servers whose service responds through its VIP. A new server is compared with them. */
 function listResultsOfWorkingNatServers(cluster: Cluster, { snapshot }: EvidenceSources): CheckResult[] {
+  // `or(false)`: an unknown result counts as no response.
   const answered = new Set(cluster.services.flatMap(({ key, answers }) => (answers.or(false) ? key : [])))
   const used = listUsedServers(cluster).filter(({ key, method }) => method === 'NAT' && answered.has(key))
   const names = new Set(used.map(({ address }) => cluster.index.nameOf(address)))

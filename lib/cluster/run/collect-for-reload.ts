@@ -48,7 +48,8 @@ type FileReadContext = Pick<Context, 'probes' | 'deadline'>
 const limits = { checks: 24, atOnce: 6, seconds: 5 }
 
 /**
- * Predicts the effect of the requested reloads.
+ * Predicts the effect of the requested reloads. For each file that is not loaded yet, it first tries the new health checks and
+ * queries the new real servers. Without `context.asking`, as for a saved snapshot, no host is queried.
  * @throws UserError if a file cannot be read
  */
 export async function askReload(
@@ -78,11 +79,13 @@ export async function askRestart(
   host: string,
   context: FileReadContext & EvidenceSources,
 ): Promise<Prediction> {
+  // `next` is set if the director has files that keepalived has not loaded.
   const edited = cluster.findDirector(host)?.next && (await readPending({ host }, cluster, context))
   const [newServers] = await askNewServers(edited && 'plan' in edited ? [edited] : [], cluster, context)
   return predictRestart(cluster, host, newServers)
 }
 
+/** Compares the loaded configuration with the new one: the file of the request, or else the edited files on the director. */
 async function readPending(
   request: ReloadRequest,
   cluster: Cluster,
@@ -104,18 +107,21 @@ async function readSide(
   { model, description, configId }: Director,
   { probes, deadline }: FileReadContext,
 ): Promise<ReloadSide> {
+  // `unknown`: the host to which the file belongs need not be this one.
   const files = await probes.configFiles(path, configId, deadline, model.global.version, 'unknown')
   if (!files.ok) throw new UserError(`--reload: ${files.text}`)
   refuseProxyFile(path, files.value)
   const read = await parseCompleteConfig(files.value)
   if (!read.ok) throw new UserError(`--reload: ${read.text}`, read.hint)
   const { model: whole, parsed } = read.value
+  // `edited` is the newer description, if keepalived has not loaded the files of the director.
   const { interfaces } = description?.edited ?? description ?? {}
   return {
     model: withoutSecrets(whole),
     whole,
     // Two files of this host can be compared with their exact secrets. A description only has checksums of them.
     outline: { entries: makeOutline(parsed.trees, description === undefined ? secret => secret : undefined) },
+    // `true`: the file is a copy, so this host may lack its includes.
     mistakes: listMistakes(readFiles({ ...files.value, read: read.value }), interfaces, true),
   }
 }
@@ -137,6 +143,9 @@ function refuseProxyFile(path: string, { sources }: ConfigFiles): void {
   ])
 }
 
+/**
+ * Tries the new health checks of a file. Equal ones run only once. `edition` is a checksum of the parts that a description omits.
+ */
 async function runHealthChecks(
   pending: PendingReload,
   cluster: Cluster,
@@ -148,6 +157,7 @@ async function runHealthChecks(
   )
   const results = new Map<HealthCheckTrial, TrialResult>()
   const queue = alike.slice(0, limits.checks).values()
+  // The workers share one iterator, so each check is taken once.
   const work = async (): Promise<void> => {
     for (const same of queue) {
       const result = await tryCheck(same[0].checker, pending, cluster, context)
@@ -162,7 +172,9 @@ async function runHealthChecks(
   )
 }
 
-/** Runs one new health check: on the director if possible, and otherwise from this host. */
+/**
+ * Runs one new health check: on the director by ssh, or else takes a failure that its agent has found, or else from this host.
+ */
 async function tryCheck(
   checker: KnownChecker,
   pending: PendingReload,
@@ -176,17 +188,19 @@ async function tryCheck(
   if (address === undefined || question?.kind === 'script')
     return unknown(`a prediction does not run a ${type}`)
   const seconds = Math.min(checker.timeout ?? limits.seconds, limits.seconds)
-  // The time must suffice for both attempts.
+  // The time must suffice for an attempt on the director and one from here.
   if (remaining(context.deadline) < (2 * seconds + 2) * 1000)
     return unknown('no time was left: use a larger -t')
-  const there =
+  const ofDirector =
     (await runHealthCheckOnDirector(checker, seconds, pending.source, context)) ??
     findOwnResult(address, pending, cluster)
-  if (there !== undefined) return there
+  if (ofDirector !== undefined) return ofDirector
   // True if the whole request of the health check (`question`) is known. Otherwise only its port can be tried.
   const isWhole = question !== undefined || type === 'TCP_CHECK' || type === 'PING_CHECK'
+  // Without the request, only the port of HTTP_GET, SSL_GET and SMTP_CHECK is tried.
   if (!isWhole && !/_GET$|^SMTP/.test(type))
     return unknown(`the description lacks the request of its ${type}`)
+  // This host does not have the source address of the director (bindto).
   const fromHere: KnownChecker = { ...checker, source: undefined }
   const verdict = await repeatCheck(fromHere, seconds, context.probes, context.deadline)
   if (verdict.result === 'unknown') return unknown(verdict.text)
@@ -194,7 +208,7 @@ async function tryCheck(
     return isWhole
       ? { kind: 'passed', isFromDirector: false }
       : unknown('only their ports were tried, from this host')
-  // Often only the directors have a route to the real servers.
+  // Only a wrong response or a closed port proves a failure. Often only the directors have a route to the real servers.
   if (verdict.kind !== 'answer' && verdict.cause !== 'closed-port')
     return unknown(`this host does not reach them (${verdict.text})`)
   return { kind: 'failed', text: `${type}: ${verdict.text}`, isFromDirector: false }

@@ -19,6 +19,10 @@ import type { Snapshot } from '#wire/snapshot.ts'
 /** The options that change what a run queries or finds. Services with other values get a snapshot of their own. */
 const snapshotKeyOptions = ['config', 'config-id', 'skip-copy', 'cluster', ...collectionOptions] as const
 
+/**
+ * Returns the shared snapshot if it is recent enough for --shared, or else a new one.
+ * The result only has a model (`cluster`) if this run has built it, and the snapshot has not changed since.
+ */
 export async function takeSnapshot(given: ClusterOptions, context: Context): Promise<TakenSnapshot> {
   const options: ClusterOptions = await expandWords(given, context.probes)
   // The flag only joins the key if it is set.
@@ -34,6 +38,7 @@ export async function takeSnapshot(given: ClusterOptions, context: Context): Pro
     ? { snapshot: shared }
     : await takeAndStoreSnapshot(place, options, context)
   const { snapshot } = taken
+  // The service for the certificates also needs those that earlier runs have seen.
   if (options.certificates === 'only') {
     const { addSavedCertificates } = await import('#save/certificates.ts')
     return { snapshot: await addSavedCertificates(snapshot, options, context.probes) }
@@ -53,20 +58,23 @@ function addDowntimes(snapshot: Snapshot, { downtimes }: ClusterOptions): Snapsh
   return { ...snapshot, ...findPlannedHosts({ planned: snapshot.planned ?? [], downtimes }, snapshot) }
 }
 
+/** Returns the shared snapshot, adapted to the options of this service, or undefined if this run must take a new one. */
 async function readSnapshot(
   place: SharedFile,
   options: ClusterOptions,
   { probes, deadline }: Context,
 ): Promise<Snapshot | undefined> {
-  // A change counts once two runs have seen it, so the two must not use the same snapshot.
+  // `isChanging`: the last run of this service has seen other alarms than the one before. Two runs must see such a change,
+  // so the two must not use the same snapshot.
   if (options.previous?.memory?.isChanging) return undefined
   const shared = await findShared(place, options.shared, probes, deadline)
   if (shared === undefined) return undefined
   // The shared text is a number, a space, and the snapshot as JSON. retakeSnapshot() writes it.
   const [comparisonCount = ''] = shared.text.split(' ', 1)
   const saved: Snapshot | undefined = readOwnSnapshot(shared.text.slice(comparisonCount.length))
-  // Only a new snapshot picks up the state that another node has handed over.
+  // `hasTakenOver` is false if another monitoring node has run this service last. Only a new snapshot picks up its state.
   if (saved === undefined || !hasTakenOver(saved.occurrences, options)) return undefined
+  // `isLate`: the other run had no time left for predictions. This one has.
   const snapshot: Snapshot = { ...saved, isLate: undefined, age: shared.age }
   return options.configuration
     ? selectConfiguration(snapshot, Number(comparisonCount))
@@ -132,29 +140,33 @@ async function retakeSnapshot(
   const { probes, deadline } = context
   const isShared: boolean = options.shared !== undefined && !options.configuration && !options.standby
   // The time at which the snapshot begins. Undefined means that it is not shared, also if /proc is missing.
-  const moment = isShared ? await readMoment(probes, deadline) : undefined
+  const sharedSince = isShared ? await readMoment(probes, deadline) : undefined
   // The plain outputs of the checks of each agent, by its address. The services with --relay reuse them.
   const outputs = new Map<string, string | undefined>()
-  const { snapshot: present, compared: comparisonCount = 0 } = await (
+  const { snapshot: withoutDowntimes, compared: comparisonCount = 0 } = await (
     await import('#collect/whole-cluster.ts')
   ).surveyWhole(
     { ...options, downtimes: undefined },
     { ...context, onOutputs: (address, sent) => outputs.set(address, sent) },
   )
-  const own: Snapshot = addDowntimes(present, options)
-  const isPartial: boolean = options.standby || own.problem !== undefined || own.isOnlyConfiguration === true
+  const withDowntimes: Snapshot = addDowntimes(withoutDowntimes, options)
+  // A snapshot that does not cover the whole cluster must not change the saved state.
+  const isPartial: boolean =
+    options.standby || withDowntimes.problem !== undefined || withDowntimes.isOnlyConfiguration === true
   const taken: TakenSnapshot = isPartial
-    ? { snapshot: own }
-    : await (await import('./evaluate-run.ts')).evaluateRun(own, options, probes)
-  if (moment === undefined) return taken
+    ? { snapshot: withDowntimes }
+    : await (await import('./evaluate-run.ts')).evaluateRun(withDowntimes, options, probes)
+  if (sharedSince === undefined) return taken
   const { writeSavedSnapshot } = await import('#wire/saved-snapshot.ts')
   // The shared copy omits the downtimes of this service, because each reader adds its own.
-  const text: string = writeSavedSnapshot({ snapshot: { ...taken.snapshot, planned: present.planned } })
+  const text: string = writeSavedSnapshot({
+    snapshot: { ...taken.snapshot, planned: withoutDowntimes.planned },
+  })
   await Promise.all([
-    share(place, `${comparisonCount} ${text.trimEnd()}`, moment, probes),
+    share(place, `${comparisonCount} ${text.trimEnd()}`, sharedSince, probes),
     // An agent that has not responded gets an empty list, so that its earlier outputs are not reused.
     ...[...outputs].map(([address, sent = '[]']) =>
-      share(findOutputs(options, address), sent, moment, probes),
+      share(findOutputs(options, address), sent, sharedSince, probes),
     ),
   ])
   const { recordSnapshot } = await import('#save/history.ts')

@@ -82,6 +82,7 @@ export async function askWhatIf(
  * @throws UserError
  */
 function refuseFilesWithoutHosts(words: readonly string[], { directors }: Cluster): void {
+  // `agent.or(false)`: its agent is known to have responded.
   if (directors.length === 0 || directors.some(({ copy, agent }) => copy === undefined || agent.or(false)))
     return
   const names: string[] = namesOf(directors)
@@ -127,13 +128,17 @@ async function predict(
   const predictions = await answer(questions, cluster, sources, context)
   const isWork = (questions.stop ?? questions.reboot ?? questions.restart) !== undefined
   // A backend needs no downtime: the maintenance mode of its proxy suppresses the alarm.
-  if (!isWork || findWithoutAgent(questions.stop ?? '', cluster) !== undefined) return predictions
+  if (!isWork || findBackend(questions.stop ?? '', cluster) !== undefined) return predictions
   return predictions.map(prediction => ({
     ...prediction,
     steps: [scheduleDowntime([prediction.question.host], cluster), ...(prediction.steps ?? [])],
   }))
 }
 
+/**
+ * Chooses the prediction by the option and by the kind of its host: a director, a real server, or the backend of a proxy.
+ * addDirectors() adds the present problems of the directors to a prediction about a server, because its clients need both.
+ */
 async function answer(
   { fail, stop, reboot, restart, reload, confirmed }: WhatIfQuestions,
   cluster: Cluster,
@@ -152,15 +157,16 @@ async function answer(
   }
   if (restart !== undefined)
     return [await askRestart(cluster, findKeepalived('--restart', restart, cluster), context)]
-  const [failing = '', other] = fail
-  const subject = findWithoutAgent(stop ?? reboot ?? (other === undefined ? failing : ''), cluster)
-  if (subject !== undefined) {
+  // A backend can only be the subject of --fail if it is the only one.
+  const [failing = '', secondFailure] = fail
+  const backend = findBackend(stop ?? reboot ?? (secondFailure === undefined ? failing : ''), cluster)
+  if (backend !== undefined) {
     if (reboot !== undefined)
       throw new UserError(
-        `--reboot must ask the host, but a backend has no agent: use --stop ${subject.name}`,
+        `--reboot must ask the host, but a backend has no agent: use --stop ${backend.name}`,
       )
     const predictServer = stop === undefined ? predictServerFailure : predictServerStop
-    return addDirectors([predictServer(cluster, subject)], cluster)
+    return addDirectors([predictServer(cluster, backend)], cluster)
   }
   if (stop !== undefined) {
     const host = findHost('--stop', stop, cluster)
@@ -171,31 +177,35 @@ async function answer(
   if (reboot !== undefined) {
     const host = findHost('--reboot', reboot, cluster)
     if (cluster.isFilesOnly) throw new UserError('--reboot must ask the host: use --stop with --files-only')
+    // A reboot is a stop, plus what the host does not restore at boot. Only its agent knows that.
     const planned = found?.plan.hosts.find(
       planHost => planHost.kind !== 'VIP' && planHost.addresses[0] === host.addresses[0],
     )
-    const heard =
+    const bootAnswer =
       found && planned
         ? await askAboutBoot(planned, found)
         : failure('missing', 'a saved snapshot does not contain it', [
             fix('Run this command without --from or --at'),
           ])
-    const restored = judgeRebootOutcome(cluster, host.name, heard)
+    const restored = judgeRebootOutcome(cluster, host.name, bootAnswer)
     if (isDirector(host)) return [predictReboot(cluster, host.name, restored)]
     return addDirectors([predictServerStop(cluster, host)], cluster).map(prediction =>
       addReturn(prediction, restored),
     )
   }
+  // The failures of --fail, or else each single failure. Those of trackers also say what they assume about the tracker.
   return addAssumptions(fail.length > 0 ? predictNamed(fail, cluster) : predictFailures(cluster), cluster)
 }
 
 /** Returns the name of the director that `word` names. Throws a UserError if it has no keepalived. */
 function findKeepalived(option: string, word: string, cluster: Cluster): string {
+  // `true`: the host must be a director.
   const { name } = findHost(option, word, cluster, true)
   if (hasKeepalived(cluster.findDirector(name))) return name
   throw new UserError(`cannot tell: ${option} is about keepalived, but ${name} has none`)
 }
 
+/** Predicts the failures of --fail together. Only a real server has `addresses`: the other values are failures of directors. */
 function predictNamed(words: readonly string[], cluster: Cluster): Prediction[] {
   const named = words.map(word => readFailure(word, cluster))
   const [first, ...others] = named.flatMap(each => ('addresses' in each ? [] : each))
@@ -246,7 +256,7 @@ function listNames({ directors, realServers }: Cluster): Map<string, AnyHost> {
 }
 
 /** Returns the backend of a proxy that `word` names. Undefined for a director or a real server, which have an agent. */
-function findWithoutAgent(word: string, cluster: Cluster): ServerOrHost | undefined {
+function findBackend(word: string, cluster: Cluster): ServerOrHost | undefined {
   return listNames(cluster).has(word) ? undefined : findSubject(word, cluster)
 }
 

@@ -48,7 +48,8 @@ export function nameHistory(options: HistoryOptions): string {
 
 /**
  * Adds a snapshot to the history of its cluster. It never throws, because the verdict of this run matters more.
- * The snapshot is that of the whole cluster, with its hosts in maintenance.
+ * The snapshot continues the last period or begins a new one. Then the files that are no longer needed are deleted.
+ * The snapshot is that of the whole cluster, with its hosts in maintenance. Each `recorder` has its own series of periods.
  */
 export async function recordSnapshot(
   { snapshot, cluster }: TakenSnapshot,
@@ -62,7 +63,7 @@ export async function recordSnapshot(
     const periods = listPeriods(await listKeys(clusterFiles.history, `${key}.${recorder}.`, probes))
     const last = periods.at(-1)
     const number = (last?.number ?? 0) + 1
-    const own = {
+    const newPeriod = {
       key,
       recorder,
       number,
@@ -70,13 +71,15 @@ export async function recordSnapshot(
       interval: Math.ceil(interval),
       ...summarize(cluster ?? makeCluster(snapshot)),
     }
+    // A period also ends if the interval grows, or if this snapshot comes more than 1.5 intervals after its last one.
     const continues =
-      last?.verdict === own.verdict && last.interval >= own.interval && isOnSchedule(last, time)
+      last?.verdict === newPeriod.verdict && last.interval >= newPeriod.interval && isOnSchedule(last, time)
     if (continues && time <= last.end) return
+    // `text` may lack the hosts in maintenance (`planned`), so it is only used without any.
     const content =
       (snapshot.planned?.length ? undefined : text) ??
       (await import('#wire/saved-snapshot.ts')).writeSavedSnapshot({ snapshot })
-    const file = { name: nameSnapshot(continues ? last : own, time), bytes: Buffer.byteLength(content) }
+    const file = { name: nameSnapshot(continues ? last : newPeriod, time), bytes: Buffer.byteLength(content) }
     // No later run would remove a file whose name it cannot read.
     if (listPeriods([file]).length === 0) throw new RangeError(`${file.name} is not a valid name`)
     if (!(await openStored(clusterFiles.history, file.name, probes).save(content))) return
@@ -99,6 +102,7 @@ function summarize(cluster: Cluster): Pick<PeriodHeader, 'state' | 'verdict'> {
   const essence = [
     faults
       .map(fault => {
+        // `alike`: the cause, and the same problem of other hosts or checks. `isPlanned`: the fault follows from planned work.
         const { cause, alike, state, clients, isPlanned } = fault
         // The word only changes the checksum, so that the log lines after an incident begin a new period.
         const past: string = belongsToEarlierIncident(fault, cluster) ? ' aftermath' : ''
@@ -143,21 +147,24 @@ function isTooLarge(periods: readonly HistoryPeriod[]): boolean {
 const repeatsWithin: number = 6 * 3_600_000
 
 /**
- * Returns the periods that repeat a recent one, if they fill more than a third of the history.
+ * Returns the periods that repeat a recent one, if they are more than a third of the history.
  * It never returns the neighbours of a new fault or the last two periods.
+ * @param likeness what two periods must share to be a repeat
  */
 function listRepeats(periods: readonly HistoryPeriod[], likeness: 'verdict' | 'state'): HistoryPeriod[] {
-  const examples = new Map<string, number>()
+  const lastExampleStarts = new Map<string, number>()
   const isNew = periods.map(({ start, [likeness]: kind }) => {
-    if (Math.abs(start - (examples.get(kind) ?? -Infinity)) < repeatsWithin) return false
-    examples.set(kind, start)
+    if (Math.abs(start - (lastExampleStarts.get(kind) ?? -Infinity)) < repeatsWithin) return false
+    lastExampleStarts.set(kind, start)
     return true
   })
-  const faults = new Set(
+  const newFaultNumbers = new Set(
     periods.flatMap((period, at) => (isNew[at] && hasFault(period) ? period.number : [])),
   )
   const repeats = periods
     .slice(0, -2)
-    .filter(({ number }, at) => !isNew[at] && !faults.has(number - 1) && !faults.has(number + 1))
+    .filter(
+      ({ number }, at) => !isNew[at] && !newFaultNumbers.has(number - 1) && !newFaultNumbers.has(number + 1),
+    )
   return repeats.length > periods.length / 3 ? repeats : []
 }

@@ -1,6 +1,6 @@
 /**
  * Compares the settings of each host with those of the last snapshot, and keeps a journal of the changes. root and the
- * monitoring system share the journal.
+ * monitoring system share the journal. A section has the settings from one source, such as the routes, packed in `used`.
  */
 
 import { findNamed } from '@lvs/host/data'
@@ -45,7 +45,8 @@ export async function loadJournals(
   const present: PresentSettings = readPresent(snapshot)
   const { directors, realServers } = present
   const { began } = snapshot
-  const last = snapshot.occurrences?.run
+  const lastRun = snapshot.occurrences?.run
+  // The directors, and the real servers whose agents this run has queried, with or without a response.
   const named = new Map(
     [...realServers.filter(({ agent }) => agent.or(undefined) !== undefined), ...directors].map(server => [
       server.name,
@@ -63,7 +64,8 @@ export async function loadJournals(
     )
     const stored: HostSettingsHistory | undefined = await file.load()
     // The sections of the last run are saved without a time, so that an unchanged file only needs a new modification time.
-    const known = stored && markSeen(stored, Math.min(file.savedAt ?? began, last?.began ?? began, began))
+    // They count as seen at the earliest of that time and of the starts of the last run and this one.
+    const known = stored && markSeen(stored, Math.min(file.savedAt ?? began, lastRun?.began ?? began, began))
     if (present.settings.hasSent(host)) {
       const { sections, ...past } = updateSettingsJournal(host, known, present)
       updated.set(file, { ...past, sections })
@@ -92,11 +94,12 @@ export function addOwnPast(snapshot: Snapshot, sent: readonly string[]): Snapsho
     .flatMap(text => readStored(hostPastSchema, text) ?? [])
     .filter(({ host }) => host === snapshot.layout.name)
     .sort((one, other) => other.since - one.since)
-  const last = all.findLast(({ since }) => since > snapshot.ended - lostAnswersMs) ?? all[0]
-  if (last === undefined) return snapshot
+  // The newest comes first. If none is recent, the newest is the base.
+  const base = all.findLast(({ since }) => since > snapshot.ended - lostAnswersMs) ?? all[0]
+  if (base === undefined) return snapshot
   const { sections: _, ...past } = updateSettingsJournal(
-    last.host,
-    markSeen(last, last.since),
+    base.host,
+    markSeen(base, base.since),
     readPresent(snapshot),
   )
   return { ...snapshot, past: { hosts: [past] } }
@@ -125,9 +128,11 @@ function updateSettingsJournal(
   )
   const readEarlier = (): readonly SettingChange[] | undefined =>
     known?.journal === undefined ? [] : new Unpacker().readChanges(known.journal)
+  // A program that has stopped or come back is a change too.
   const stops = listStops(old, present, differences, () => readEarlier() ?? [])
   const changes = [...differences, ...stops].map((difference): SettingChange => {
     const from: number = findNamed(old, difference.section)?.seen ?? until
+    // When the program has loaded this section, converted to the clock of this host.
     const loaded: number =
       (findNamed(present, difference.section)?.loaded ?? 0) - (findDirector(host)?.clock.ahead ?? 0)
     // The time of the last reload only counts if it lies between the two snapshots. A log only shows whole seconds.
@@ -148,6 +153,7 @@ function updateSettingsJournal(
     maxSections,
   )
   const since: number = Math.min(known?.since ?? until, until)
+  // A section that could not be compared with a saved one, such as a new one, is only known from this snapshot on.
   const later = sections.flatMap(({ name }) =>
     known && findNamed(present, name) && !compared.includes(name)
       ? { name, since: until }
@@ -157,6 +163,7 @@ function updateSettingsJournal(
   const earlier = readEarlier()
   const all: SettingChange[] = [...(earlier ?? []), ...changes]
   const max: number = findDirector(host) ? clusterLimits.changesOfDirector : clusterLimits.changesOfServer
+  // Keep at most `max` changes, and none that is older than the lifetime of the file.
   const kept: SettingChange[] = all.slice(
     Math.max(
       all.length - max,
@@ -165,6 +172,6 @@ function updateSettingsJournal(
   )
   const journal: string | undefined = packChanges(kept)
   // The time up to which changes are missing, because they were dropped, or because the journal is unreadable or too large.
-  const lost: number = earlier && journal ? (all.at(-kept.length - 1)?.until ?? 0) : until
-  return { host, since: Math.max(since, lost), later, journal, sections }
+  const lostUntil: number = earlier && journal ? (all.at(-kept.length - 1)?.until ?? 0) : until
+  return { host, since: Math.max(since, lostUntil), later, journal, sections }
 }
