@@ -175,7 +175,7 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
 /** How many milliseconds the process must be idle before check_vip_conflict has usually sent its requests. */
 export const headStartMs = 100
 
-/** Runs the given checks. check_vip_conflict starts first: it mostly waits for responses, so the other checks can use this time. */
+/** Runs the given checks. check_vip_conflict starts first: it mostly waits for responses, so the others can use this time. */
 async function runOwnChecks(calls: readonly (readonly string[])[], context: Context): Promise<CheckRun[]> {
   const conflictCall = calls.find(([name]) => name === 'check_vip_conflict')
   const first = conflictCall && runCheck(conflictCall, context)

@@ -73,7 +73,7 @@ export async function askReload(
   return predictReloads(cluster, { obscure: read.filter(each => 'concern' in each), arrived, reloads })
 }
 
-/** Predicts the effect of a restart of keepalived. A restart also loads the edited files, so their new real servers are queried. */
+/** Predicts a restart of keepalived. A restart also loads the edited files, so their new real servers are queried. */
 export async function askRestart(
   cluster: Cluster,
   host: string,

@@ -53,7 +53,9 @@ export async function saveAlarmState(
     : { ...finding, memory: receipt }
 }
 
-/** True if a file is in the /var/tmp of a unit with PrivateTmp, such as that of `serve`. Checks outside the unit cannot see it. */
+/**
+ * True if a file is in the /var/tmp of a unit with PrivateTmp, such as that of `serve`. Checks outside it cannot see the file.
+ */
 async function isPrivate(path: string, probes: Probes): Promise<boolean> {
   if (!path.startsWith('/var/tmp/')) return false
   const mounts = await probes.readFile('/proc/self/mountinfo', 16_000_000)

@@ -221,7 +221,7 @@ const maxWaitSeconds: number = 10
 const reservedSeconds: number = 4
 /** Milliseconds for a connection. The kernel repeats a lost SYN after one second. */
 const connectMs: number = 1_300
-/** How often a failing request is sent. A pool with one broken server fails now and then, so only an error that repeats counts. */
+/** How often a failing request is sent. A pool with one broken server fails now and then, so only a repeated error counts. */
 const tries: number = 3
 
 /** Bytes of a page. */

@@ -31,7 +31,7 @@ import {
 /** The kinds of files that could start a program. If one of them is unreadable, a missing start does not count as lost. */
 const topics = ['units', 'scripts'] as const
 const maxPorts = 200
-/** Units that start the programs of others. That such a unit starts at boot proves nothing about a program in its control group. */
+/** Units that start the programs of others. Their start at boot proves nothing about a program in their control group. */
 const launcherUnitPattern = /^(?:cron|crond|atd|ssh|sshd|rc-local|getty@.*|user@.*)\.service$/
 
 /**
