@@ -72,7 +72,11 @@ function mayBeEnding({ expected, keepalived, ipvs }: LocalDirectorFacts): boolea
   return isConfigured && isRunning && isEmpty
 }
 
-/** Reads all facts once: keepalived.conf, the processes, the VIPs, the log, IPVS, the path of packets and the firewall. */
+/**
+ * Reads all facts once, in this order: keepalived.conf, the firewall, the processes, the VIPs, the log, the probes that the log
+ * calls for, the IPVS table, and the path of packets. A fact is undefined if it does not apply to this director.
+ * @param rejections the running watch for packets that this host rejects because they exceed an MTU
+ */
 async function readLocal(
   options: DirectorOptions,
   rejections: Promise<MtuRejections[]>,
@@ -86,55 +90,64 @@ async function readLocal(
   const isPrivileged: boolean = await mayReadFirewall(options.firewall, probes)
   const needsNoKeepalived: boolean = await lacksKeepalived(options['no-keepalived'], probes)
   const {
-    expected: configured,
+    // A summary of keepalived.conf. `model` is its whole content. With --no-keepalived, `parsed` and `judged` are undefined.
+    expected: fromFile,
     model,
-    read,
+    read: parsed,
     judged,
   } = needsNoKeepalived
     ? await gatherWithoutKeepalived(isPrivileged, probes, deadline)
     : await gatherExpected(located, options, isPrivileged, probes, deadline)
-  const expected = await renameVmacs(configured, probes, deadline)
-  const known = valueIfOk(expected)
+  const expected = await renameVmacs(fromFile, probes, deadline)
+  const configFacts = valueIfOk(expected)
   const firewall: FirewallFacts = isPrivileged
-    ? await readFirewallState(options.firewall, known === undefined || usesIpv6(known), probes, deadline)
+    ? await readFirewallState(
+        options.firewall,
+        configFacts === undefined || usesIpv6(configFacts),
+        probes,
+        deadline,
+      )
     : 'not asked'
   const keepalived = located.ok
-    ? await findKeepalivedOf(located.value, pidFile, read?.model.global, probes)
+    ? await findKeepalivedOf(located.value, pidFile, parsed?.model.global, probes)
     : await findKeepalived({ pidFile }, probes)
   const [uptime, now] = [await readUptime(probes), deadline.today()]
   const running = valueIfOk(keepalived)?.running
-  const managed = located.ok ? findManager(located.value, read?.model.global, running) : undefined
+  // The manager is the container or the unit that runs keepalived. It is undefined for a plain keepalived.service.
+  const foundManager = located.ok ? findManager(located.value, parsed?.model.global, running) : undefined
   const manager =
-    keepalived.ok && running === undefined ? await addUnstarted(managed, probes, deadline) : managed
+    keepalived.ok && running === undefined ? await addUnstarted(foundManager, probes, deadline) : foundManager
   // Each is undefined for the network namespace of the check, or else a pid in the other one. `unseen`: there is no such pid.
-  const [vrrpPid, table] = await Promise.all([
+  const [vrrpPid, tableAt] = await Promise.all([
     findNamespace('vrrp', running, probes),
-    findTable(known?.ipvsNamespace, running, probes),
+    findTable(configFacts?.ipvsNamespace, running, probes),
   ])
   const started = findStartTime({ now, uptime, keepalived })
-  const daemonLocation = running === undefined ? 'unseen' : table
-  const { network, syncDaemons } = await gatherRoles(known, vrrpPid, daemonLocation, probes, deadline)
+  const syncDaemonAt = running === undefined ? 'unseen' : tableAt
+  const { network, syncDaemons } = await gatherRoles(configFacts, vrrpPid, syncDaemonAt, probes, deadline)
+  // Selects the harmless ones among the log lines about IPVS entries that existed before keepalived started.
   const selectAdopted = async (lines: readonly LogLine[]) =>
-    read === undefined
+    parsed === undefined
       ? []
-      : (await import('./daemon/gather/adopted.ts')).selectAdopted(lines, read, table, probes)
-  const instances = known?.instances ?? []
+      : (await import('./daemon/gather/adopted.ts')).selectAdopted(lines, parsed, tableAt, probes)
+  const instances = configFacts?.instances ?? []
   const intervals = new Map(instances.map(({ name, advertInterval = 1 }) => [name, advertInterval]))
   const logContext = {
     now,
     intervals,
-    droppableScripts: read && listDroppableScripts(read.model),
+    droppableScripts: parsed && listDroppableScripts(parsed.model),
     selfAddressed: listSelfAddressed(instances, network.ok ? network.value.interfaces : []),
     interfaces: new Map(instances.map(instance => [instance.name, instance.interface])),
     vips: new Map(instances.map(({ name, vips }) => [name, vips[0]?.address])),
-    schedulers: read?.model.virtualServers.map(({ scheduler }) => scheduler),
-    bindsChecks: read?.model.virtualServers.some(({ realServers }) =>
+    schedulers: parsed?.model.virtualServers.map(({ scheduler }) => scheduler),
+    bindsChecks: parsed?.model.virtualServers.some(({ realServers }) =>
       realServers.some(({ checkers }) => checkers.some(({ source }) => source !== undefined)),
     ),
     config: judged ?? unavailableConfig,
   }
   const lastRun = describeLastRun({ now, uptime, keepalived }, instances)
-  const addFiles = async (found: Outcome<LogFacts>): Promise<Outcome<LogFacts>> =>
+  // The files of a container (`contained`) can only be read if `root`, its /proc/PID/root, is known.
+  const withTrackedFiles = async (found: Outcome<LogFacts>): Promise<Outcome<LogFacts>> =>
     found.ok && running !== undefined && (!running.contained || running.root !== undefined)
       ? success(await addTrackedFiles(found.value, instances, withProcessRoot(running.root, probes)))
       : found
@@ -148,60 +161,68 @@ async function readLocal(
   const sharedSince = running?.contained || areOthersUnrelated ? started : undefined
   const owner = { running, manager, sharedSince, instances: listSeenInstances(instances, network) }
   // Until the user selects one of several keepaliveds, each log may be the wrong one.
+  // `others` are further keepaliveds that fit the options.
   const isAmbiguous = !located.ok && running !== undefined && running.others.length > 0
-  const modified = known?.newest?.modified
-  const isChanged = modified !== undefined && started !== undefined && modified > started
+  const modified = configFacts?.newest?.modified
+  const isEdited = modified !== undefined && started !== undefined && modified > started
   // The log comes after the addresses: it then contains every change of role that the addresses may not show yet.
   const [log, reloaded] = await Promise.all([
     options['no-log'] || isAmbiguous || needsNoKeepalived
       ? undefined
       : gatherLog(options, logContext, started, owner, lastRun, selectAdopted, probes, deadline).then(
-          addFiles,
+          withTrackedFiles,
         ),
-    isChanged && unit !== undefined ? readLastReload(unit, probes, deadline) : undefined,
+    // If keepalived.conf was edited after the start, systemd may know whether a reload has followed.
+    isEdited && unit !== undefined ? readLastReload(unit, probes, deadline) : undefined,
   ])
-  const isVrrpHere = running !== undefined && vrrpPid === undefined && known !== undefined
-  const isBalancing: boolean = countServers(known) > 0 || needsNoKeepalived
-  const isFirewallHere = known !== undefined && (isBalancing ? table : vrrpPid) === undefined
-  const hasServers = known === undefined || isBalancing
-  const scripts = running?.contained ? [] : (read?.model.scripts ?? [])
+  // "Here" is the network namespace of the check. The firewall that matters is that of IPVS, or without virtual servers of VRRP.
+  const isVrrpHere = running !== undefined && vrrpPid === undefined && configFacts !== undefined
+  const isBalancing: boolean = countServers(configFacts) > 0 || needsNoKeepalived
+  const isFirewallHere = configFacts !== undefined && (isBalancing ? tableAt : vrrpPid) === undefined
+  const needsTable = configFacts === undefined || isBalancing
+  // The scripts of a container are left out of the search for stopped programs.
+  const scripts = running?.contained ? [] : (parsed?.model.scripts ?? [])
   const [elsewhere, senders, stopped, stuck] =
     isVrrpHere && network.ok && log?.ok === true
       ? await Promise.all([
-          pingVipsElsewhere(known, network.value, log.value, probes, deadline),
-          probeAdvertSenders(known, network.value, log.value, probes, deadline),
+          pingVipsElsewhere(configFacts, network.value, log.value, probes, deadline),
+          probeAdvertSenders(configFacts, network.value, log.value, probes, deadline),
           findStoppedPrograms(scripts, log.value.lasting ?? [], probes, deadline),
           findStuckInstances(instances, log.value, now, probes),
         ])
       : []
-  const { ipvs, table: found } = hasServers ? await gatherTable(table, known?.ipvsNamespace, probes) : {}
+  const { ipvs, table } = needsTable ? await gatherTable(tableAt, configFacts?.ipvsNamespace, probes) : {}
+  // A `quiet` VIP is on lo or a dummy interface, as on a real server. `restless` real servers have left the table repeatedly.
   const vips = network.ok ? network.value.holdings.filter(({ quiet }) => !quiet) : []
   const restless = log?.ok === true ? addressesOf(log.value.restless) : []
-  const roles = log?.ok === true ? log.value.instances : []
-  const takeovers = roles.flatMap(({ last }) => (last?.to === 'MASTER' ? last.time : []))
+  const instanceLogs = log?.ok === true ? log.value.instances : []
+  const takeovers = instanceLogs.flatMap(({ last }) => (last?.to === 'MASTER' ? last.time : []))
   const localServers = valueIfOk(network)?.localServers
   const request = { vips, localServers, isPrivileged, restless, takeovers, skipsCables: options['no-ping'] }
   const latePackets =
-    isVrrpHere && network.ok ? findLatePackets({ expected: known, vips }, roles, probes, deadline) : undefined
+    isVrrpHere && network.ok
+      ? findLatePackets({ expected: configFacts, vips }, instanceLogs, probes, deadline)
+      : undefined
   const path =
-    found === undefined || known === undefined || table === 'unseen'
+    table === undefined || configFacts === undefined || tableAt === 'unseen'
       ? undefined
       : await gatherPath(
           {
             ...request,
-            expected: known,
+            expected: configFacts,
             blocks: model?.virtualServers,
-            table: found,
-            pid: table,
+            table,
+            pid: tableAt,
             rejections,
           },
           probes,
           deadline,
         )
+  // A director without virtual servers has no path to real servers, so only its ARP setting is read.
   const pathFacts =
-    !hasServers && isVrrpHere ? { settings: { arpIgnore: await readArpIgnore(instances, probes) } } : path
+    !needsTable && isVrrpHere ? { settings: { arpIgnore: await readArpIgnore(instances, probes) } } : path
   const late = await latePackets
-  const settings = await gatherSettings(known, table, probes)
+  const settings = await gatherSettings(configFacts, tableAt, probes)
   const isConfigOfProcess = located.ok && located.value.origin === 'process'
   const facts: LocalDirectorFacts = {
     now,
@@ -210,6 +231,7 @@ async function readLocal(
     otherConfig:
       located.ok && !isConfigOfProcess ? await findOtherConfig(config, running, probes) : undefined,
     configOriginal: running?.arguments.config === config ? await findOriginal(config, probes) : undefined,
+    // keepalived.service may load another file at boot. That says nothing about a container, or the process of --pid-file.
     configAtBoot:
       isConfigOfProcess && pidFile === undefined && !running?.contained
         ? await findConfigAtBoot(config, probes)
@@ -220,7 +242,7 @@ async function readLocal(
     manager,
     rivals,
     network,
-    ownVips: model && table === undefined ? await gatherOwnVips(model, probes, deadline) : undefined,
+    ownVips: model && tableAt === undefined ? await gatherOwnVips(model, probes, deadline) : undefined,
     ipvs,
     path: late ? { ...pathFacts, late } : pathFacts,
     vmacs:
@@ -230,7 +252,7 @@ async function readLocal(
     syncDaemons,
     settings,
     packetFilter: isFirewallHere
-      ? await selectFirewall(firewall, known, network, probes, deadline)
+      ? await selectFirewall(firewall, configFacts, network, probes, deadline)
       : undefined,
     log,
     elsewhere,
@@ -241,13 +263,13 @@ async function readLocal(
     reloaded,
   }
   const takeover = await gatherTakeover(facts, probes)
-  const current: LocalDirectorFacts = withoutRepaired(
+  const unrepaired: LocalDirectorFacts = withoutRepaired(
     { ...facts, takeover },
-    found,
+    table,
     model,
     options['ignore-empty-pools'],
   )
-  return addRunningFacts(current, table === undefined ? found : undefined, probes, deadline)
+  return addRunningFacts(unrepaired, tableAt === undefined ? table : undefined, probes, deadline)
 }
 
 /** For a keepalived that does not run, sets `unstarted` if its unit is not started at boot. */

@@ -17,7 +17,7 @@ import { listAgentUsers } from './agents.ts'
 import type { Format } from './files.ts'
 import { aboutBothUsers } from './write/sudoers.ts'
 
-const maxLines = 10
+const maxLinesPerReason = 10
 
 export function renderNotes(notes: readonly string[]): string {
   return notes.map(note => `Note: ${clean(note)}\n`).join('')
@@ -34,10 +34,11 @@ interface PlanWithInputs {
   readonly isClassic: boolean
 }
 
-const assumedVersion = `\nThe copies were read as keepalived ${newestVersion} reads them. To test another version: check_keepalived_config --copy FILE --keepalived-version VERSION\n`
+const aboutAssumedVersion = `\nThe copies were read as keepalived ${newestVersion} reads them. To test another version: check_keepalived_config --copy FILE --keepalived-version VERSION\n`
 
 /**
  * Returns all advice as one text, which is empty if there is none. `copies` are local copies of the directors' keepalived.conf.
+ * A source with a `description` has reported its own configuration. With only a `copy`, its version of keepalived is unknown.
  */
 export async function renderAdvice(
   planned: PlanWithInputs,
@@ -52,7 +53,7 @@ export async function renderAdvice(
     describeLongWait(format, plan, site) +
     renderMissingLines(await findMissingLines(planned, probes, deadline), site, siteFile) +
     (format === 'sudoers' ? describeSudoUsers(plan, site) : '') +
-    (planned.sources.some(({ copy, description }) => copy && !description) ? assumedVersion : '')
+    (planned.sources.some(({ copy, description }) => copy && !description) ? aboutAssumedVersion : '')
   )
 }
 
@@ -70,17 +71,20 @@ async function findMissingLines(
   return [...(await adviseAddresses(sources, plan, deadline)), ...monitoring, ...plan.advice]
 }
 
-/** The lines that the site file lacks, as YAML to paste; empty if nothing is missing. */
+/**
+ * Renders the lines that the site file lacks as YAML to paste, or an empty text. `file` is undefined without a site file.
+ * Each advice has `lines` for one `section` of that file, and a reason (`why`), which becomes a comment.
+ */
 function renderMissingLines(advice: readonly Advice[], site: Site, file: string | undefined): string {
   const bySection = Map.groupBy(advice, ({ section }) => section)
   const blocks = [...bySection].flatMap(([section, missing]) => {
-    const own = Map.groupBy(missing, ({ why }) => why)
+    const byReason = Map.groupBy(missing, ({ why }) => why)
     // parseSite() joins a section that a file has twice, but new lines for the directors replace the old ones.
     const head =
       section === 'directors' && site.directors
         ? '# Below the line "directors:" that you have:'
         : `${section}:`
-    return [head, ...[...own].flatMap(([why, each]) => [`  # ${why}:`, ...listLines(each)])]
+    return [head, ...[...byReason].flatMap(([why, each]) => [`  # ${why}:`, ...listLines(each)])]
   })
   if (blocks.length === 0) return ''
   const instead = bySection.has('directors') ? ' instead of the files' : ''
@@ -102,15 +106,17 @@ function describeSudoUsers(plan: Plan, site: Site): string {
   return `\n${aboutBothUsers}\n${advice}\n`
 }
 
+/** Indents the lines, and cuts a long list. It never omits a single line, because the count would take its place. */
 function listLines(advice: readonly Advice[]): string[] {
   const lines = advice.flatMap(advice => advice.lines).map(line => `  ${line}`)
-  const left = lines.length - maxLines
-  return left > 1 ? [...lines.slice(0, maxLines), `  # … and ${left} more`] : lines
+  const omitted = lines.length - maxLinesPerReason
+  return omitted > 1 ? [...lines.slice(0, maxLinesPerReason), `  # … and ${omitted} more`] : lines
 }
 
 /**
  * Suggests the `monitoring` section, with the address of this host as a guess.
  * NRPE refuses the monitoring host until its address is known.
+ * The guess is the source address of the route to an agent. Without a route, it is an example address.
  */
 async function adviseMonitoring(
   { hosts }: Plan,
@@ -146,7 +152,10 @@ function describeUnresolved(directors: readonly PlanHost[]): string {
   return `\nWarning: this host cannot resolve ${joinWords(namesOf(directors))}, so their checks would fail. Write their addresses in the site file, or run this again with: ${words}\n`
 }
 
-/** Asks for the addresses of directors whose names this host cannot resolve. */
+/**
+ * Suggests the whole `directors` section, with the word ADDRESS for each name that this host cannot resolve.
+ * `sources` has the order of the directors in the plan, and `given` is what the user has written about each.
+ */
 async function adviseAddresses(
   sources: readonly DirectorSource[],
   plan: Plan,
@@ -170,8 +179,9 @@ async function adviseAddresses(
 }
 
 /** NRPE, Nagios and Icinga 2 all stop a check after this many seconds, by default. */
-const usualLimit = 60
+const defaultTimeoutSeconds = 60
 
+/** For each format: the program that stops a slow check, and the setting that raises its limit. */
 const timeLimits: Readonly<Partial<Record<Format, readonly [program: string, setting: string]>>> = {
   nagios: ['Nagios', 'service_check_timeout in nagios.cfg'],
   icinga2: ['Icinga 2', 'check_timeout in a template under templates.service'],
@@ -185,15 +195,16 @@ export function describeLongWait(
   site: Site,
 ): string {
   const [program, setting] = timeLimits[format] ?? []
+  // `whole` and `failover` are the services of the whole cluster. NRPE only limits the services with a `command` on an agent.
   const optionTimeouts = [...services, whole ?? [], failover ?? []]
     .flat()
     .filter(({ command }) => format !== 'nrpe' || command !== undefined)
     .map(({ call }) => Number(call?.options.timeout) || 0)
   const agentTimeout: number = site[site.transport].timeout
-  const longest: number = optionTimeouts.reduce((one, other) => Math.max(one, other), agentTimeout)
-  if (program === undefined || longest <= usualLimit) return ''
-  const name: string = longest === agentTimeout ? `${site.transport}.timeout` : 'The option timeout'
-  return `\n${name} is ${longest} s, but ${program} stops a check after ${usualLimit} s by default.\nSet ${setting} to more than ${longest}.\n`
+  const maxTimeout: number = optionTimeouts.reduce((one, other) => Math.max(one, other), agentTimeout)
+  if (program === undefined || maxTimeout <= defaultTimeoutSeconds) return ''
+  const name: string = maxTimeout === agentTimeout ? `${site.transport}.timeout` : 'The option timeout'
+  return `\n${name} is ${maxTimeout} s, but ${program} stops a check after ${defaultTimeoutSeconds} s by default.\nSet ${setting} to more than ${maxTimeout}.\n`
 }
 
 /**
@@ -212,7 +223,10 @@ export async function describeUnseenIncludes(
   return `\n${lines.join('\n')}\n${advice}\n`
 }
 
-/** Names the directors whose file has @ID lines, but none for their id. Nothing would monitor what is in these lines. */
+/**
+ * Names the copies that have @ID lines for other hosts (`unreadIds`), but none for the `id` of their director.
+ * Nothing would monitor what is in these lines.
+ */
 function describeUnreadLines(copies: readonly ConfigCopy[]): string {
   const lines = copies.flatMap(({ path, id = '', unreadIds = [] }) =>
     unreadIds.length === 0
@@ -233,6 +247,7 @@ export async function listUnseenIncludes(
 ): Promise<string[]> {
   const lines: string[] = []
   for (const { path, id } of copies) {
+    // Neither the version of keepalived nor the host that the file belongs to is known.
     const files = await probes.configFiles(path, id, deadline, unknownVersion, 'unknown')
     const includes = files.ok ? [...files.value.sources.includes] : []
     for (const [key, found] of includes) {

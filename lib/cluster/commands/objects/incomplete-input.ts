@@ -43,8 +43,8 @@ export async function inspectCopies(
       ...(id === undefined ? [] : ['--config-id', id]),
     ]
     // If the user has not named the id, describeUnreadLines() reports that no line is for it.
-    const excuse = given['config-id'] === undefined ? ['--state', 'config-id=ok'] : []
-    const { exitCode, stdout } = await program.runCheck([...words, ...excuse], deadline.signal)
+    const ignoreIdRule = given['config-id'] === undefined ? ['--state', 'config-id=ok'] : []
+    const { exitCode, stdout } = await program.runCheck([...words, ...ignoreIdRule], deadline.signal)
     if (exitCode !== exitCodes.CRITICAL && exitCode !== exitCodes.UNKNOWN) continue
     if (!anyway)
       throw new UserError(readSummary(stdout), [
@@ -75,21 +75,23 @@ export async function refuseIncomplete(
   const unread = copies.flatMap(({ path, id, unreadIds = [] }) =>
     unreadIds.length === 0 ? [] : `${path} has no line for ${id}`,
   )
-  const includes: string[] = await listUnseenIncludes(copies, probes, deadline)
-  const [reason] = [...includes, ...errors, ...unread]
+  const unmatchedIncludes: string[] = await listUnseenIncludes(copies, probes, deadline)
+  const [reason] = [...unmatchedIncludes, ...errors, ...unread]
   if (reason === undefined) return
-  const kept = new Set(
+  // `earlier.monitored` only covers the files of this format, so the NRPE files of --classic are skipped.
+  const stillMonitored = new Set(
     files.flatMap(file => ((file.format ?? format) === format ? listMonitored(file, format) : [])),
   )
-  const lost: string[] = [...earlier.monitored.difference(kept)]
+  const lost: string[] = [...earlier.monitored.difference(stillMonitored)]
+  // A plan without VIPs and real servers is refused even in the first run, but only if an include may be the reason.
   const isEmpty: boolean =
-    includes.length > 0 && !plan.hosts.some(({ kind }) => kind === 'VIP' || kind === 'real server')
+    unmatchedIncludes.length > 0 && !plan.hosts.some(({ kind }) => kind === 'VIP' || kind === 'real server')
   if (lost.length === 0 && !isEmpty) return
   const effect: string = isEmpty
     ? 'they would monitor no VIP and no real server'
     : `they would lose ${joinWords(lost, 3)}`
   const hint =
-    includes.length > 0
+    unmatchedIncludes.length > 0
       ? [
           fix('Copy all of /etc/keepalived from each director, and name the keepalived.conf in it'),
           fix('If the pattern matches nothing there either, create an empty file here that it matches'),

@@ -38,7 +38,10 @@ import { renderGrafanaFiles } from './write/grafana.ts'
 import { describePrometheusSetup, joinPrometheusFiles, renderPrometheusFiles } from './write/prometheus.ts'
 import { renderFiles } from './write/render.ts'
 
-/** `lvs-checks objects FORMAT …`: from the directors to the configuration of a monitoring system. */
+/**
+ * `lvs-checks objects FORMAT …`: generates the configuration of a monitoring system from that of the directors.
+ * It parses the options, and then removes files, or makes those of the six checks (--classic), the metrics or the cluster tool.
+ */
 export async function runObjects(
   words: readonly string[],
   signal: Signal,
@@ -77,6 +80,7 @@ function isFormat(word: string): word is Format {
   return Object.hasOwn(formats, word)
 }
 
+/** Throws a `UserError` for options that do not fit together or do not fit the format. */
 function validateOptions(format: Format, options: ObjectsOptions): void {
   if (options.classic) validateClassicOptions(format, options)
   else if (options.host.length > 0) throw new UserError('--host requires --classic')
@@ -103,40 +107,43 @@ async function makeMetricsFiles(
   deadline: Deadline,
 ): Promise<Result> {
   const { out, check, verify, replace } = options
-  const { site, named } = await readCluster(options, program.probes, deadline)
+  const { site, named: directors } = await readCluster(options, program.probes, deadline)
+  // refuseSkipped() throws if the site file has an invalid setting.
   const { cluster } = refuseSkipped(site)
-  const isRules = format === 'prometheus'
-  if (isRules && named.length === 0) throw refuseWithoutDirector()
-  const files = isRules
+  const isPrometheus = format === 'prometheus'
+  if (isPrometheus && directors.length === 0) throw refuseWithoutDirector()
+  const files = isPrometheus
     ? renderPrometheusFiles(
         site,
-        listClusterOptions(options, nameDirectors(named)),
+        listClusterOptions(options, nameDirectors(directors)),
         options['textfile-folder'],
       )
     : renderGrafanaFiles(site)
   if (out === undefined) {
-    const stderr = isRules
+    const stderr = isPrometheus
       ? 'The timer and its service are comments here. To write all files, use -o DIR.\n'
       : ''
     return {
       exitCode: exitCodes.OK,
-      stdout: isRules ? joinPrometheusFiles(files) : (files[0]?.text ?? ''),
+      stdout: isPrometheus ? joinPrometheusFiles(files) : (files[0]?.text ?? ''),
       stderr,
     }
   }
   const publication = { folder: out, cluster, format, files }
-  const contents = `${isRules ? 'the alert rules and the timer' : 'the dashboard'} of ${cluster}`
+  const contents = `${isPrometheus ? 'the alert rules and the timer' : 'the dashboard'} of ${cluster}`
   if (check) return show(inspectFiles(publication, contents, { replace }), program)
   const published: Finding = await publishFiles(publication, contents, { verify, replace }, deadline)
   return show(
     published,
     program,
-    isRules && published.state === 'OK' ? describePrometheusSetup(cluster, out) : '',
+    isPrometheus && published.state === 'OK' ? describePrometheusSetup(cluster, out) : '',
   )
 }
 
 /**
  * Generates the files of the cluster tool, and prints, checks or writes them. `word` is the format as typed, perhaps `naemon`.
+ * The steps: read the directors, plan, move the secrets to a file of their own, render, and refuse an incomplete result.
+ * Without -o (`out`), it prints the files. After writing those of Nagios or Icinga 2, it saves this command line for alarms.
  */
 async function makeObjects(
   format: Exclude<Format, MetricsFormat>,
@@ -146,26 +153,31 @@ async function makeObjects(
   deadline: Deadline,
 ): Promise<Result> {
   const { out, check, main, verify, replace, monitoring } = options
-  const { site: asked, sources, notes } = await findSources(format, options, program.probes, deadline)
-  const earlier = readEarlierOutput({ folder: out, cluster: asked.cluster, format })
+  const { site: siteAsRead, sources, notes } = await findSources(format, options, program.probes, deadline)
+  // The hosts in the files of an earlier run keep their names.
+  const earlier = readEarlierOutput({ folder: out, cluster: siteAsRead.cluster, format })
   // With the format nrpe, --ssh only applies to this run: until NRPE has its files, only ssh can ask the directors.
   const transportOfFlag = format === 'nrpe' ? 'nrpe' : 'ssh'
   const site: Site = {
-    ...asked,
-    transport: options.ssh ? transportOfFlag : asked.transport,
-    monitoring: monitoring.length > 0 ? [...monitoring] : asked.monitoring,
-    system: options.system ?? asked.system,
+    ...siteAsRead,
+    transport: options.ssh ? transportOfFlag : siteAsRead.transport,
+    monitoring: monitoring.length > 0 ? [...monitoring] : siteAsRead.monitoring,
+    system: options.system ?? siteAsRead.system,
   }
-  const input = await inspectCopies(sources, options, program, deadline)
+  const inspected = await inspectCopies(sources, options, program, deadline)
   const checks = new Map(program.checks.map(check => [check.name, check]))
+  // `system` is undefined for nrpe and sudoers. `options.system` is something else: the distribution of the agents.
   const system = monitoringSystems.find(system => system === format)
-  const naming: CheckCall['options'] = listClusterOptions(options, nameDirectors(sources, earlier.hosts))
-  const whole = planObjects(format, { site, sources }, naming, checks, earlier.hosts)
+  const clusterOptions: CheckCall['options'] = listClusterOptions(
+    options,
+    nameDirectors(sources, earlier.hosts),
+  )
+  const planWithSecrets = planObjects(format, { site, sources }, clusterOptions, checks, earlier.hosts)
   const { plan, file: secrets } = system
-    ? await separateSecrets(whole, word, options, deadline)
-    : { plan: whole }
+    ? await separateSecrets(planWithSecrets, word, options, deadline)
+    : { plan: planWithSecrets }
   const files = [secrets ?? [], renderFiles(format, plan, site, checks)].flat()
-  await refuseIncomplete({ format, plan, files }, input, earlier, program.probes, deadline)
+  await refuseIncomplete({ format, plan, files }, inspected, earlier, program.probes, deadline)
   const publication = { folder: out ?? '', cluster: site.cluster, format, files, main }
   const remarks = renderNotes([
     ...notes,
@@ -180,7 +192,7 @@ async function makeObjects(
     site,
     siteFile: options.site,
     sources,
-    copies: input.copies,
+    copies: inspected.copies,
     isClassic: false,
   }
   const advice = remarks + (await renderAdvice(planned, program.probes, deadline))
@@ -189,21 +201,23 @@ async function makeObjects(
   const published: Finding = await publishFiles(publication, contents, { verify, replace }, deadline)
   if (published.state !== 'OK') return show(published, program)
   if (system === undefined) return show(published, program, advice)
-  const file = openStored(
+  const savedCommand = openStored(
     clusterFiles.objectsCommand,
     nameInCache(options, site.cluster, system),
     program.probes,
   )
-  await file.save(writeCommand(system, options, naming))
-  const note: string = file.failure ? `note: alarms cannot show this command: ${file.failure.text}\n` : ''
+  await savedCommand.save(writeCommand(system, options, clusterOptions))
+  const note: string = savedCommand.failure
+    ? `note: alarms cannot show this command: ${savedCommand.failure.text}\n`
+    : ''
   return show(published, program, advice + note)
 }
 
 /** Returns the command line of this run, which a service prints when the objects must be generated again. */
-function writeCommand(format: Format, options: ObjectsOptions, naming: CheckCall['options']): string {
+function writeCommand(format: Format, options: ObjectsOptions, clusterOptions: CheckCall['options']): string {
   const { out = '', main, monitoring, system } = options
   const all = {
-    ...naming,
+    ...clusterOptions,
     monitoring,
     ...(system && { system }),
     out: resolve(out),
@@ -257,22 +271,23 @@ export function objectsHelp(family: DistributionFamily | undefined): string {
  */
 export async function removeFiles(
   format: Format,
-  { out: directory, main, site, cluster: named, verify }: ObjectsOptions,
+  { out: directory, main, site, cluster: clusterName, verify }: ObjectsOptions,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Finding> {
-  const cluster = named ?? (site === undefined ? undefined : (await readSiteFile(site, probes)).cluster)
+  const cluster = clusterName ?? (site === undefined ? undefined : (await readSiteFile(site, probes)).cluster)
   if (directory === undefined || cluster === undefined)
     throw new UserError('--remove requires -o DIR, and --site FILE or --cluster NAME')
+  // Publishing no files removes all earlier ones. The only `remarks` of a preview are about files that were changed by hand.
   const publication: Publication = { folder: directory, cluster, format, files: [], main }
   const [changedByHand] = previewPublication(publication).remarks
   if (changedByHand !== undefined) throw new UserError(changedByHand)
   const report = await publish(publication, deadline, { verify })
   if (report.refused[0] !== undefined) throw report.refused[0]
   // The command definitions of all clusters are removed in a second step. They stay if services of the user need them.
-  const shared = await publish({ ...publication, removesShared: true }, deadline, { verify })
-  const removed: string[] = [...report.removed, ...shared.removed]
-  const kept: string[] = shared.refused.flatMap(({ details }) => [
+  const sharedReport = await publish({ ...publication, removesShared: true }, deadline, { verify })
+  const removed: string[] = [...report.removed, ...sharedReport.removed]
+  const kept: string[] = sharedReport.refused.flatMap(({ details }) => [
     `kept: lvs-commands${formats[format].extension}. Remove this file when these errors allow it:`,
     ...details,
   ])

@@ -31,6 +31,8 @@ interface SeparatedPlan<Whole> {
 
 /**
  * Separates the secrets from the plan for a monitoring system.
+ * The checks read the file in the output directory (`out`). With --classic, the user installs it beside the site files.
+ * Its mode is 0640 if the group of the monitoring system is set, and otherwise 0600.
  * @param system `nagios`, `naemon` or `icinga2`
  * @throws UserError
  */
@@ -53,17 +55,20 @@ export async function separateSecrets<Whole extends Plan>(
   return { plan, file: { path: name, text, mode: group === undefined ? 0o600 : 0o640, group, groupName } }
 }
 
-/** Returns the notes about what the user must do so that the checks, and nobody else, can read the secrets. */
+/**
+ * Returns the notes about what the user must do so that the checks, and nobody else, can read the secrets.
+ * `group` is undefined if this host lacks the group, and always with --classic. `icinga2` is set if satellites run the checks.
+ */
 export function describeSecretsFile(
   { path, group, groupName }: SecretsFile,
   { out = '', classic, site = '' }: ObjectsOptions,
   { icinga2 }: Site,
 ): string[] {
   const file: string = resolve(out, path)
-  const isOpen: boolean = ((statSync(site, { throwIfNoEntry: false })?.mode ?? 0) & 0o004) !== 0
-  const close: string = `sudo chgrp ${groupName} ${quoteWord(site)} && sudo chmod 640 ${quoteWord(site)}`
+  const isWorldReadable: boolean = ((statSync(site, { throwIfNoEntry: false })?.mode ?? 0) & 0o004) !== 0
+  const closeCommand: string = `sudo chgrp ${groupName} ${quoteWord(site)} && sudo chmod 640 ${quoteWord(site)}`
   return [
-    isOpen && `each user can read the secrets in the site file. Close it: ${close}`,
+    isWorldReadable && `each user can read the secrets in the site file. Close it: ${closeCommand}`,
     !classic &&
       group === undefined &&
       `only you can read ${file}. Run this again when the monitoring system is installed`,
@@ -112,11 +117,12 @@ async function findMonitoringGroup(
 ): Promise<readonly [name: string, id?: number]> {
   const configured: string | undefined =
     system === 'nagios' ? readVariable(readText(main ?? findNagiosMain() ?? ''), 'nagios_group') : undefined
-  const own: string = configured ?? system.replace('2', '')
+  // The group of `icinga2` is icinga.
+  const preferred: string = configured ?? system.replace('2', '')
   // Debian's Icinga runs as nagios.
-  for (const name of [own, 'nagios']) {
+  for (const name of [preferred, 'nagios']) {
     const id: number | undefined = await findId('group', name, deadline)
     if (id !== undefined) return [name, id]
   }
-  return [own]
+  return [preferred]
 }

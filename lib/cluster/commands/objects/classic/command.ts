@@ -35,6 +35,8 @@ import { describeSteps } from './steps.ts'
 
 /**
  * Generates and writes the files, and returns the report with the next steps. The first run also writes a site file.
+ * The steps: read the directors and the site file, apply the options, plan, render, write the files, and describe the result.
+ * With --check, it writes nothing. Files that the user has edited are kept, unless --replace is given.
  * @param word the format as the user has typed it, which may be `naemon`
  * @param typed the options of the command line
  * @throws UserError
@@ -49,41 +51,53 @@ export async function makeClassicFiles(
   const { probes } = program
   const { out = '', replace } = typed
   const siteFile: string = typed.site ?? join(out, nameSiteFile(typed.cluster))
-  const isFirst: boolean = typed.site === undefined && !(await isFile(siteFile, probes))
-  const options: ObjectsOptions = { ...typed, site: isFirst ? undefined : siteFile }
+  const isFirstRun: boolean = typed.site === undefined && !(await isFile(siteFile, probes))
+  const options: ObjectsOptions = { ...typed, site: isFirstRun ? undefined : siteFile }
   const found = await findSources(format, options, probes, deadline)
   if (found.site.mode === 'cluster')
     throw new UserError(`${siteFile} is for the cluster tool, not for --classic`, [
       fix('Remove --classic. To change to the six checks, write mode: classic in this file'),
     ])
+  // The hosts in the files of an earlier run keep their names.
   const earlier = readEarlierOutput({ folder: out, cluster: found.site.cluster, format })
   const family: DistributionFamily = (await probes.thisHost()).family ?? 'debian'
   // --monitoring replaces the list in the site file. Without --site, it only does that if it has a new address:
   // the user may repeat the first command, and that must not undo an address that was added to the file since.
-  const overrides: boolean = options.monitoring.some(
+  const replacesMonitoring: boolean = options.monitoring.some(
     each => typed.site !== undefined || !found.site.monitoring.includes(each),
   )
-  const given: Site = {
+  const siteWithOptions: Site = {
     ...found.site,
-    monitoring: overrides ? [...options.monitoring] : found.site.monitoring,
+    monitoring: replacesMonitoring ? [...options.monitoring] : found.site.monitoring,
     system: options.system ?? found.site.system,
   }
-  const named = nameAfterFiles({ site: given, sources: found.sources }, options.host, earlier.hosts)
-  const { site, sources } = toClassicCluster(named, options.host, family)
-  const input = await inspectCopies(sources, options, program, deadline)
+  const namedAfterFiles = nameAfterFiles(
+    { site: siteWithOptions, sources: found.sources },
+    options.host,
+    earlier.hosts,
+  )
+  const { site, sources } = toClassicCluster(namedAfterFiles, options.host, family)
+  const inspected = await inspectCopies(sources, options, program, deadline)
   const checks: Checks = new Map(program.checks.map(check => [check.name, check]))
-  const stored: Site = isFirst ? { ...site, directors: sources.map(source => source.given) } : found.site
+  // The service Configuration prints the command that generates the files again. That omits what the default site file has.
+  const siteAsSaved: Site = isFirstRun
+    ? { ...site, directors: sources.map(source => source.given) }
+    : found.site
   const optionsToRepeat: ObjectsOptions =
-    typed.site === undefined ? omitStored(typed, stored, sources) : typed
+    typed.site === undefined ? omitStored(typed, siteAsSaved, sources) : typed
   const regeneration: Regeneration = {
     format: format === 'icinga2' ? format : 'nagios',
     writeCommand: directors => writeClassicCommand(word, optionsToRepeat, directors, sources),
   }
-  const whole: SixChecksPlan = planClassic({ site, sources }, regeneration, checks, earlier.hosts)
+  const planWithSecrets: SixChecksPlan = planClassic({ site, sources }, regeneration, checks, earlier.hosts)
+  // Only the test requests of the monitoring host have secrets to move into a file.
   const { plan, file: secrets } =
-    format === 'nrpe' ? { plan: whole } : await separateSecrets(whole, word, options, deadline)
+    format === 'nrpe'
+      ? { plan: planWithSecrets }
+      : await separateSecrets(planWithSecrets, word, options, deadline)
   const files = [secrets ?? [], renderClassicFiles(format, plan, site, checks)].flat()
-  await refuseIncomplete({ format, plan, files }, input, earlier, probes, deadline)
+  await refuseIncomplete({ format, plan, files }, inspected, earlier, probes, deadline)
+  // `isExport`: the user installs the files elsewhere, so the monitoring system cannot verify them here.
   const publication: Publication = { folder: out, cluster: site.cluster, format, files, isExport: true }
   const remarks: string = renderNotes([
     ...found.notes,
@@ -92,24 +106,24 @@ export async function makeClassicFiles(
   ])
   if (options.check) return show(inspectFiles(publication, describePlan(plan), { replace }), program, remarks)
 
-  const old: ReadonlyMap<string, string> = readOldFiles(publication)
+  const oldTexts: ReadonlyMap<string, string> = readOldFiles(publication)
   write(out, () => mkdirSync(out, { recursive: true }))
   const report = await publish(publication, deadline, { replace, keepsEdits: true })
   const published: Finding = describeReport(report, publication, describePlan(plan))
   if (published.state !== 'OK') return show(published, program)
-  if (isFirst) {
-    const text: string = renderClassicSite(site, plan, listTypedSettings(given))
+  if (isFirstRun) {
+    const text: string = renderClassicSite(site, plan, listTypedSettings(siteWithOptions))
     write(siteFile, () => writeFileSync(siteFile, text, { flag: 'wx' }))
   }
-  const kept = describeKept(report, publication, old, checks)
-  const planned = { format, plan, site, siteFile, sources, copies: input.copies, isClassic: true }
-  const steps = { plan, site, publication, report, old, secrets, showsAll: options['all-steps'] }
+  const kept = describeKept(report, publication, oldTexts, checks)
+  const planned = { format, plan, site, siteFile, sources, copies: inspected.copies, isClassic: true }
+  const steps = { plan, site, publication, report, old: oldTexts, secrets, showsAll: options['all-steps'] }
   return show(
     addWarnings(published, kept.unmonitored, listDifferences(nameDirectors(sources), site)),
     program,
     [
-      describeChanges(report, publication, old, checks),
-      isFirst
+      describeChanges(report, publication, oldTexts, checks),
+      isFirstRun
         ? `Your settings belong in ${clean(siteFile)}. Edit that file, and run this command again.\n`
         : '',
       remarks,
@@ -131,6 +145,7 @@ function listTypedSettings({ system, nrpe: { port, ports = {} } }: Site): Record
   return { system, nrpe: Object.keys(ports).length > 0 ? { port, ports } : undefined }
 }
 
+/** Runs a step that creates `path`, and turns its failure into a `UserError`. */
 function write(path: string, step: () => void): void {
   try {
     step()
@@ -139,6 +154,7 @@ function write(path: string, step: () => void): void {
   }
 }
 
+/** Turns the OK result into a WARNING if edited files leave something without a check, or if the directors differ. */
 function addWarnings(published: Finding, unmonitored: readonly string[], differences: Finding[]): Finding {
   const warnings: string[] = [
     ...(unmonitored.length > 0

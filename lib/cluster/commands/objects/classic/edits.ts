@@ -19,7 +19,8 @@ import { type Definition, listStrings, readDefinitions, readNrpeDefinitions } fr
 import { renderSettings, type Setting } from './site-file.ts'
 
 /**
- * Each part is optional: a line for the output, what lacks a check because of it, and the key of the site file that replaces it.
+ * One difference between the edited file and the new one. `text` is a line for the output, and `unmonitored` what lacks a check
+ * because of it. `setting` is the path and the value in the site file that would have the same effect as the edit.
  */
 interface Difference {
   readonly text?: string
@@ -31,7 +32,7 @@ interface Comparison {
   /** The definitions of the edited file and of the new one, by their labels. */
   readonly old: ReadonlyMap<string, Definition>
   readonly wanted: ReadonlyMap<string, Definition>
-  /** True if each difference is an edit. Otherwise it may be a change of the cluster. */
+  /** True if the edited file was generated with the same text as the new one. Otherwise the cluster may have changed too. */
   readonly isCurrent: boolean
 }
 
@@ -45,9 +46,10 @@ const subjectOptions: readonly string[] = [
   'certificate-name',
 ]
 /** The other options whose values are derived from the cluster. If one differs, the file may be out of date instead of edited. */
-const derived: RegExp =
+const derivedOption: RegExp =
   /^(?:method|gateway|tunnel|health-port|connections|director|config|nrpe|generated|regenerate|call)$/
-const ownCommand: RegExp = /^(?:check_(?:lvs|ipvs|vip|keepalived)_|lvs_)/
+/** Matches the names of the NRPE commands that this program generates. */
+const generatedCommand: RegExp = /^(?:check_(?:lvs|ipvs|vip|keepalived)_|lvs_)/
 const maxLines: number = 20
 
 /**
@@ -73,12 +75,13 @@ export function describeEdits(
   const differences: Difference[] = [
     ...[...files.wanted].flatMap(([label, wanted]) => {
       const old: Definition | undefined = files.old.get(label)
-      return old === undefined ? describeMissing(wanted, files) : compare(old, wanted, files)
+      return old === undefined ? describeMissing(wanted, files) : compareDefinitions(old, wanted, files)
     }),
     ...[...files.old].flatMap(([label, old]) => (files.wanted.has(label) ? [] : describeSurplus(old))),
     ...listBrokenCalls(files),
     ...compareAllowed(content, file),
   ]
+  // The differences with a setting or a lost check come first, because the list is cut.
   const sorted: Difference[] = differences.toSorted(
     orderBy(({ setting, unmonitored }) => (setting ?? unmonitored) === undefined),
   )
@@ -106,7 +109,9 @@ export function describeEdits(
   }
 }
 
-/** Groups and dependencies are skipped, because they follow from the hosts and services. */
+/**
+ * Reads the definitions to compare. Host groups and dependencies are skipped, because they follow from the hosts and services.
+ */
 function readCompared(text: string, file: GeneratedFile, format: Format, checks: Checks): Definition[] {
   if ((file.format ?? format) === 'nrpe')
     return readNrpeDefinitions(text, basename(file.path, '.cfg'), checks)
@@ -122,6 +127,7 @@ function describeMissing(wanted: Definition, { old, isCurrent }: Comparison): Di
   const { type, name, host } = wanted
   const text = `${labelOf(wanted)} is missing`
   const hasServices: boolean = old.values().some(each => each.host === (host ?? name))
+  // If the user has removed a host but kept its services, the host is defined elsewhere.
   if (type === 'host') return [{ text, setting: hasServices ? [['existing-hosts'], [name]] : undefined }]
   if (host === undefined) return [{ text }]
   if (type === 'command') {
@@ -133,6 +139,7 @@ function describeMissing(wanted: Definition, { old, isCurrent }: Comparison): Di
   const setting: Setting = [['existing-services', host], [name]]
   // The monitoring system refuses the dependencies on NRPE unless the user has such a service.
   if (name === 'NRPE' && hasServices) return [{ text, setting }]
+  // Only a current file proves that the user has removed the service. Otherwise the service may be new.
   return [{ text, unmonitored: `${name} on ${host}`, setting: isCurrent ? setting : undefined }]
 }
 
@@ -147,7 +154,7 @@ function listBrokenCalls({ old, wanted }: Comparison): Difference[] {
     // The NRPE file of a host also has aliases: check_ipvs_drift for `tableCommand`, and shorter names without the VIP or host.
     const called: string = command === 'check_ipvs_drift' ? tableCommand : command
     const exists: boolean = (byHost.get(host) ?? []).some(each => `${each.command}_`.startsWith(`${called}_`))
-    if (exists || !ownCommand.test(command)) return []
+    if (exists || !generatedCommand.test(command)) return []
     return {
       text: `the service ${name} on ${host} calls ${command}, which the new files for NRPE lack`,
       unmonitored: `${name} on ${host} (its NRPE command is gone)`,
@@ -159,11 +166,11 @@ function listBrokenCalls({ old, wanted }: Comparison): Difference[] {
  * Compares allowed_hosts of an NRPE file. A comment counts too: `lvs-checks permissions` leaves one after moving the addresses.
  */
 function compareAllowed(edited: string, { path, text }: GeneratedFile): Difference[] {
-  const [had = [], needed = []]: string[][] = [edited, text].map(
+  const [inEdited = [], inNew = []]: string[][] = [edited, text].map(
     each => /^#?allowed_hosts=(.*)/m.exec(each)?.[1]?.match(/[^\s,]+/g) ?? [],
   )
-  const added: string[] = had.filter(each => !needed.includes(each))
-  const lacking: string[] = needed.filter(each => had.length > 0 && !had.includes(each))
+  const added: string[] = inEdited.filter(each => !inNew.includes(each))
+  const lacking: string[] = inNew.filter(each => inEdited.length > 0 && !inEdited.includes(each))
   return [
     ...added.map(
       (each): Difference => ({ text: `allowed_hosts has ${each}`, setting: [['monitoring'], [each]] }),
@@ -175,7 +182,11 @@ function compareAllowed(edited: string, { path, text }: GeneratedFile): Differen
   ]
 }
 
-function compare(old: Definition, wanted: Definition, files: Comparison): Difference[] {
+/**
+ * Compares one definition of both files: its directives (`values`), and then the options of its check (`call`).
+ * Among the directives, only those of a template have keys in the site file.
+ */
+function compareDefinitions(old: Definition, wanted: Definition, files: Comparison): Difference[] {
   const label: string = labelOf(wanted)
   if (wanted.type === 'command' && wanted.call && !old.call) return [{ text: `${label} runs something else` }]
   const directives: Difference[] = Object.keys({ ...old.values, ...wanted.values }).flatMap(name => {
@@ -203,7 +214,7 @@ function compare(old: Definition, wanted: Definition, files: Comparison): Differ
   ]
 }
 
-/** Compares the options of two calls. `false` stands for an option that the edited file lacks. */
+/** Compares the options of the edited call (`old`) with those of the new one. `false` stands for an option that `old` lacks. */
 function compareOptions(
   old: CheckCall,
   call: CheckCall,
@@ -212,23 +223,25 @@ function compareOptions(
 ): Difference[] {
   const label: string = labelOf(wanted)
   return Object.keys({ ...old.options, ...call.options }).flatMap((name): Difference[] => {
-    const [had, needed] = [valuesOf(old.options[name]), valuesOf(call.options[name])]
-    if (`${had}` === `${needed}`) return []
+    const [inEdited, inNew] = [valuesOf(old.options[name]), valuesOf(call.options[name])]
+    if (`${inEdited}` === `${inNew}`) return []
     const value = old.options[name] ?? false
     const isSecret: boolean = isSecretOption([name, value])
+    // Writes the option as on a command line. A flag has no value, and that of a secret is not shown.
     const write = (values: readonly string[]): string =>
       quoteWords(values.flatMap(each => (each === 'true' || isSecret ? `--${name}` : [`--${name}`, each])))
-    const lacking: string[] = needed.filter(each => !had.includes(each))
+    const lacking: string[] = inNew.filter(each => !inEdited.includes(each))
     const isSubject: boolean = subjectOptions.includes(name)
-    const mayBeEdit: boolean = files.isCurrent || (value !== false && !isSubject && !derived.test(name))
-    if (!mayBeEdit && !isSubject && derived.test(name))
+    // In an outdated file, only an option that is present and does not follow from the cluster counts as an edit.
+    const mayBeEdit: boolean = files.isCurrent || (value !== false && !isSubject && !derivedOption.test(name))
+    if (!mayBeEdit && !isSubject && derivedOption.test(name))
       return [{ text: `${label}: --${name} is out of date` }]
     // The site file can switch off a flag, but cannot remove an option with a value.
-    const hasKey: boolean = mayBeEdit && (value !== false || call.options[name] === true)
-    const path = hasKey && !isSecret ? locateOptions(wanted, call, files) : undefined
+    const canBeSetting: boolean = mayBeEdit && (value !== false || call.options[name] === true)
+    const path = canBeSetting && !isSecret ? locateOptions(wanted, call, files) : undefined
     return [
       {
-        text: value === false ? `${label} lacks ${write(needed)}` : `${label} has ${write(had)}`,
+        text: value === false ? `${label} lacks ${write(inNew)}` : `${label} has ${write(inEdited)}`,
         unmonitored:
           isSubject && lacking.length > 0
             ? `${write(lacking)} of ${call.check} on ${wanted.host}`
@@ -247,15 +260,20 @@ function locateOptions(
 ): string[] | undefined {
   const { check, options } = call
   const pool: string = `${options.pool}`.replace(/^FWM/, 'fwmark')
+  // --pool names a virtual server: `192.0.2.10:80`, `[2001:db8::10]:80` or a firewall mark.
   if (/^(?:[\d[]|fwmark)/.test(pool)) return ['services', pool, 'pool']
   if (call.mode === 'remote' || check === 'check_lvs_cluster') return undefined
+  // The host of a test request is its VIP, and the site file has these options under VIP:PORT.
   const { address, address6 } = wanted.get(labelOf({ type: 'host', name: host, values: {} }))?.values ?? {}
   const vip: string | undefined = (address ?? address6)?.replaceAll('"', '')
   if (check === 'check_vip_service' && vip) return ['services', toSiteKey(keyOfCall(vip, call)), 'options']
   return ['hosts', host, 'options', check]
 }
 
-/** Converts a directive of a template. Nagios counts in minutes, and Icinga 2 writes a unit. */
+/**
+ * Converts a directive of a template to a setting of the site file, if that has one. `text` is empty for a removed directive.
+ * Nagios counts in minutes and separates names by commas. Icinga 2 writes a unit, and quotes its names.
+ */
 function toSetting(directive: string, text: string): Setting | undefined {
   const names: string[] = /^["[]/.test(text) ? listStrings(text) : (text.match(/[^\s,+][^,]*/g) ?? [])
   switch (directive) {

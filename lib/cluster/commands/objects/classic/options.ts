@@ -1,3 +1,5 @@
+/** The options of `lvs-checks objects --classic`: validates them, and writes the command line that repeats a run. */
+
 import { resolve } from 'node:path'
 import { parseEndpoint } from '@lvs/host/addresses'
 import { fix } from '@lvs/host/findings'
@@ -50,7 +52,10 @@ export function validateClassicOptions(
     ])
 }
 
-/** Removes the options that only repeat the site file. In a printed command, they would override a later edit of it. */
+/**
+ * Removes the options that only repeat the site file (`stored`). In a printed command, they would override a later edit of it.
+ * `config` has the directors on the command line, and `host` the values of --host NAME=ADDRESS.
+ */
 export function omitStored(
   options: ObjectsOptions,
   stored: Site,
@@ -63,12 +68,12 @@ export function omitStored(
     hasDirector(name, address) ||
     vips[address]?.name === name ||
     (Object.hasOwn(servers, name) && servers[name]?.includes(address) === true)
-  const hasAll: boolean =
+  const hasAllDirectors: boolean =
     sources.length === directors.length &&
     sources.every(({ given }) => hasDirector(given.name, given.address))
   return {
     ...options,
-    config: hasAll ? [] : options.config,
+    config: hasAllDirectors ? [] : options.config,
     host: options.host.filter(each => !isStored(each)),
     monitoring: options.monitoring.every(each => stored.monitoring.includes(each)) ? [] : options.monitoring,
     system: options.system === stored.system ? undefined : options.system,
@@ -77,6 +82,7 @@ export function omitStored(
 
 /**
  * Returns the command that generates the same files again. It asks the directors, because their copies go stale.
+ * If `config` is empty, the site file names the directors, so the command has neither them nor their --config-id.
  * @param directors each as `NAME=ADDRESS`
  */
 export function writeClassicCommand(
@@ -95,6 +101,7 @@ export function writeClassicCommand(
     ...(cluster && { cluster }),
     ...(config.length > 0 && { 'config-id': ids }),
     ...(options['no-keepalived'] && { 'no-keepalived': true }),
+    // A --host is needless if the word of a director has the same address.
     host: host.flatMap(({ name, address }) =>
       config.length > 0 && isOfDirector(name, address) ? [] : `${name}=${address}`,
     ),
@@ -102,13 +109,13 @@ export function writeClassicCommand(
     ...(system && { system }),
     out: resolve(out),
   }
-  const named: readonly string[] = config.length > 0 ? directors : []
+  const directorWords: readonly string[] = config.length > 0 ? directors : []
   return quoteWords([
     'lvs-checks',
     'objects',
     format,
     '--classic',
-    ...named,
+    ...directorWords,
     ...writeOptions(all, objectsOptions),
   ])
 }

@@ -50,11 +50,17 @@ export function planClassic(
   const base: Plan = makePlan(sources, site, earlierHosts)
   // A setting that names a host which is gone is no error here: planSixChecks() has a note about it.
   const mismatches = base.mismatches.filter(({ isAboutNames }) => !isAboutNames)
-  const withoutHosts: Site = { ...site, systems: {}, nrpe: { ...site.nrpe, ports: {} }, ssh: emptySite.ssh }
-  validatePlan({ ...base, mismatches }, withoutHosts, checks)
+  const withoutHostSettings: Site = {
+    ...site,
+    systems: {},
+    nrpe: { ...site.nrpe, ports: {} },
+    ssh: emptySite.ssh,
+  }
+  validatePlan({ ...base, mismatches }, withoutHostSettings, checks)
   const plan: SixChecksPlan = planSixChecks(base, site)
   validateCalls(plan, checks)
-  const describing = plan.directors.map(({ name: host, given }): PlanService => {
+  // No service runs these NRPE commands: Configuration calls them. `--call` says which keepalived to describe, if the site does.
+  const descriptionCommands = plan.directors.map(({ name: host, given }): PlanService => {
     const words: string[] = callOfDescription(given, site)
     const call: string[] = words.length === 0 ? [] : [quoteWords(words)]
     const options = { agent: true, timeout: `${secondsOf(site)}`, call, describe: true } as const
@@ -69,7 +75,7 @@ export function planClassic(
   return {
     ...plan,
     services: [...plan.services, planConfiguration(base, sources, site, regeneration)],
-    commands: [...plan.commands, ...describing],
+    commands: [...plan.commands, ...descriptionCommands],
   }
 }
 
@@ -83,8 +89,9 @@ function planConfiguration(
   site: Site,
   { format, writeCommand }: Regeneration,
 ): PlanService {
-  const bare: Site = { ...emptySite, cluster: site.cluster }
-  const named = sources.map((source, at): DirectorSource => {
+  // `generated` is a fingerprint of the cluster. The service must get the same one without the site file, so defaults are used.
+  const defaultSite: Site = { ...emptySite, cluster: site.cluster }
+  const namedSources = sources.map((source, at): DirectorSource => {
     const { name, address } = plan.directors[at] ?? {}
     return { ...source, given: { ...source.given, name, address } }
   })
@@ -98,7 +105,10 @@ function planConfiguration(
     ...(site.cluster !== emptySite.cluster && { cluster: site.cluster }),
     state: valuesOf(state).filter(each => each.startsWith('pair-')),
     ...(timeout && { timeout }),
-    generated: writeGenerated(format, describeCluster(makeClusterPlan(named, bare), named, bare)),
+    generated: writeGenerated(
+      format,
+      describeCluster(makeClusterPlan(namedSources, defaultSite), namedSources, defaultSite),
+    ),
     regenerate: writeCommand(config),
   }
   const call: CheckCall = { check: 'check_lvs_cluster', options }
@@ -108,6 +118,7 @@ function planConfiguration(
       site,
     ),
     call,
+    // `call` above undoes the options that completeService() adds. While one of `agents` is down, the service does not notify.
     retry: site.check.interval,
     attempts: changeAttempts,
     agents: namesOf(plan.directors),

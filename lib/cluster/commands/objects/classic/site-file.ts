@@ -14,6 +14,7 @@ const head: string = `# The settings of this cluster. Edit this file, and run th
 
 /**
  * Returns the YAML of a site file, with examples and with the open questions of the plan (`advice`) as comments.
+ * The keys that get a comment or a section of their own are split off first. All others go to the top, one in each line.
  * @param more further keys, which win over those of the site
  */
 export function renderClassicSite(
@@ -21,7 +22,7 @@ export function renderClassicSite(
   plan: SixChecksPlan,
   more: Record<string, unknown> = {},
 ): string {
-  const { cluster, mode, directors, monitoring, contacts, ...others }: Record<string, unknown> = {
+  const { cluster, mode, directors, monitoring, contacts, ...withoutHead }: Record<string, unknown> = {
     cluster: site.cluster,
     mode: 'classic',
     directors: plan.directors.map(({ name, address, given: { config: _, ...given } }) =>
@@ -39,9 +40,13 @@ export function renderClassicSite(
     hosts: site.hosts,
     ...more,
   }
-  const { 'real-servers': servers, vips, services, hosts, ...settings } = others
-  const { 'existing-hosts': existingHosts, 'existing-services': existingServices, ...rest } = settings
-  const [first = ''] = plan.directors.map(({ name }) => name)
+  const { 'real-servers': servers, vips, services, hosts, ...withoutSections } = withoutHead
+  const {
+    'existing-hosts': existingHosts,
+    'existing-services': existingServices,
+    ...furtherKeys
+  } = withoutSections
+  const [firstDirector = ''] = plan.directors.map(({ name }) => name)
   const suggestedServerLines: string = plan.advice
     .flatMap(({ section, lines }) => (section === 'real-servers' ? lines : []))
     .join()
@@ -54,7 +59,7 @@ export function renderClassicSite(
       )
       .slice(0, maxExamples)
   return [
-    head + renderKeys({ cluster, mode, monitoring, ...rest }),
+    head + renderKeys({ cluster, mode, monitoring, ...furtherKeys }),
     `# The name of each director in the monitoring system, and the address at which that reaches it.
 directors:\n${[directors]
       .flat()
@@ -72,10 +77,10 @@ directors:\n${[directors]
         'Hosts that your monitoring system has already. They only get services.',
         'existing-hosts',
         existingHosts,
-        [first],
+        [firstDirector],
       ) +
       renderSetting('Services that it has already.', 'existing-services', existingServices, {
-        [first]: ['NRPE'],
+        [firstDirector]: ['NRPE'],
       }),
     renderSection('The names of the real servers and sorry servers.', 'real-servers', servers, [
       ...listUnnamed('real server').map(({ name, addresses }) => `#${renderEntry(name, addresses)}`),
@@ -97,11 +102,12 @@ directors:\n${[directors]
   ].join('\n')
 }
 
+/** False for undefined, and for an empty list or object. */
 function hasItems(value: unknown): boolean {
   return typeof value === 'object' ? Object.keys(value ?? {}).length > 0 : value !== undefined
 }
 
-/** Writes `key: value` as one line of YAML. */
+/** Writes `key: value` as one line of YAML. flow() returns `{ key: value }`, so the braces are cut off. */
 function renderEntry(key: string, value: unknown): string {
   return flow({ [key]: value }).slice(2, -2)
 }
@@ -123,6 +129,7 @@ function renderSection(comment: string, key: string, entries: unknown, comments:
   return `# ${comment}\n${key}:\n${[...lines, ...comments].map(line => `  ${line}\n`).join('')}`
 }
 
+/** Returns the advice of the plan for one section as comments: each reason (`why`), and then the lines that it suggests. */
 function listQuestions({ advice }: SixChecksPlan, section: Advice['section']): string[] {
   const own: Advice[] = advice.filter(each => each.section === section)
   return [...Map.groupBy(own, ({ why }) => why)].flatMap(([why, alike]) => [
@@ -133,6 +140,7 @@ function listQuestions({ advice }: SixChecksPlan, section: Advice['section']): s
 
 /**
  * Returns an example of pool thresholds. It prefers a pool without a question, so that both lines work without repeating a key.
+ * `balanced` are the virtual servers.
  */
 function listPoolExample({ balanced, advice }: SixChecksPlan): string[] {
   const asked: string[] = advice.flatMap(({ lines }) => lines)

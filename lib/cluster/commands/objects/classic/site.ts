@@ -37,18 +37,21 @@ export function toClassicCluster(
     throw new UserError('NRPE must know the monitoring host', [fix('Add --monitoring with its address')])
   const directors = nameDirectors(sources)
   const balanced: ConfiguredService[] = listVirtualServices(directors)
-  const known: string[] = listVips(directors, balanced, site)
+  const vipAddresses: string[] = listVips(directors, balanced, site)
   const [vips, servers] = [{ ...site.vips }, { ...site['real-servers'] }]
-  const addresses = new Map<string, string>()
+  const directorAddresses = new Map<string, string>()
   const notes: string[] = [...(site.notes ?? [])]
   for (const { name, address } of hosts) {
     const isOther = (each: string): boolean => parseAddress(each)?.text !== address
-    const old: string | undefined =
-      vips[address]?.name ?? Object.entries(servers).find(([, own]) => !own.every(isOther))?.[0]
-    if (old !== undefined && old !== name) notes.push(`--host ${name}=${address} overrides the name ${old}`)
-    for (const [other, own] of Object.entries(servers)) servers[other] = own.filter(isOther)
-    if (hasNamed(directors, name) && !addresses.has(name)) addresses.set(name, address)
-    else if (known.includes(address)) vips[address] = { ...vips[address], name }
+    const oldName: string | undefined =
+      vips[address]?.name ??
+      Object.entries(servers).find(([, ownAddresses]) => !ownAddresses.every(isOther))?.[0]
+    if (oldName !== undefined && oldName !== name)
+      notes.push(`--host ${name}=${address} overrides the name ${oldName}`)
+    // The address leaves each real server that had it. The first address for the name of a director is that of this director.
+    for (const [other, ownAddresses] of Object.entries(servers)) servers[other] = ownAddresses.filter(isOther)
+    if (hasNamed(directors, name) && !directorAddresses.has(name)) directorAddresses.set(name, address)
+    else if (vipAddresses.includes(address)) vips[address] = { ...vips[address], name }
     else servers[name] = [...(Object.hasOwn(servers, name) ? (servers[name] ?? []) : []), address]
   }
   const system: DistributionFamily = site.system ?? family
@@ -58,7 +61,9 @@ export function toClassicCluster(
       mode: 'classic',
       notes,
       vips,
-      'real-servers': Object.fromEntries(Object.entries(servers).filter(([, own]) => own.length > 0)),
+      'real-servers': Object.fromEntries(
+        Object.entries(servers).filter(([, ownAddresses]) => ownAddresses.length > 0),
+      ),
       system,
       transport: 'nrpe',
       firewall: false,
@@ -66,7 +71,7 @@ export function toClassicCluster(
     sources: sources.map((source, at) => {
       const name: string = directors[at]?.name ?? ''
       const address: string | undefined =
-        addresses.get(name) ?? (isOnHeartbeatLink(directors[at]) ? name : undefined)
+        directorAddresses.get(name) ?? (isOnHeartbeatLink(directors[at]) ? name : undefined)
       return address === undefined ? source : { ...source, given: { ...source.given, address } }
     }),
   }
@@ -82,27 +87,33 @@ export function nameAfterFiles(
   hosts: ObjectsOptions['host'],
   earlier: ReadonlySet<string>,
 ): Cluster {
-  const usual: string[] = namesOf(nameDirectors(sources, earlier))
-  const keys: string[] = [site['real-servers'], site.hosts, site.systems, site.nrpe.ports ?? {}].flatMap(
-    Object.keys,
-  )
-  const used = new Set([...earlier, ...namesOf(hosts), ...site['existing-hosts'], ...keys])
-  const ofFiles: string[] = sources.map(({ given }, at) => {
+  const usualNames: string[] = namesOf(nameDirectors(sources, earlier))
+  const namesInSettings: string[] = [
+    site['real-servers'],
+    site.hosts,
+    site.systems,
+    site.nrpe.ports ?? {},
+  ].flatMap(Object.keys)
+  const usedNames = new Set([...earlier, ...namesOf(hosts), ...site['existing-hosts'], ...namesInSettings])
+  const namesOfFiles: string[] = sources.map(({ given }, at) => {
     const [file = '', directory = ''] = listPathParts(given)
     // The directory of a single copy may have any name.
     const word: string = file === 'keepalived' && sources.length > 1 ? directory : file
+    // The word must be a host name of at most 64 characters, and not something like `keepalived-new`.
     const isName: boolean =
       parseHost(word) !== undefined && /^(?!.*keepalived)[a-z\d][\w.-]{0,63}$/i.test(word)
-    return (given.name === undefined && isName ? word : usual[at]) ?? ''
+    return (given.name === undefined && isName ? word : usualNames[at]) ?? ''
   })
+  // The usual names stay if the site file lists the directors, if two files give the same name, or if a changed name is in use.
   const keepsUsual: boolean =
     site.directors !== undefined ||
-    new Set(ofFiles).size < ofFiles.length ||
-    usual.some((name, at) => name !== ofFiles[at] && used.has(name))
-  const names: string[] = keepsUsual ? usual : ofFiles
+    new Set(namesOfFiles).size < namesOfFiles.length ||
+    usualNames.some((name, at) => name !== namesOfFiles[at] && usedNames.has(name))
+  const names: string[] = keepsUsual ? usualNames : namesOfFiles
   return {
     site,
     sources: sources.map((source, at) =>
+      // A director without a `copy` of its keepalived.conf has no file to be named after.
       source.copy === undefined ? source : { ...source, given: { ...source.given, name: names[at] } },
     ),
   }

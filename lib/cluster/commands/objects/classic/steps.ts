@@ -33,45 +33,48 @@ const pathOf = (host: string): string => `nrpe/${host}.cfg`
 
 /**
  * Returns the numbered steps for the files that have changed.
+ * Their order: install the packages on new hosts, copy and install the NRPE files, then install the secrets and the objects,
+ * and finally remove the files from the hosts that have left the cluster.
  * @param local the system of the monitoring host
  * @param isNaemon true for Naemon, whose directory and commands are unknown
  */
 export function describeSteps(run: Run, local: DistributionProfile, isNaemon: boolean): string {
   const { plan, site, publication, report, old, secrets, showsAll } = run
-  const due = new Set(showsAll ? publication.files.map(({ path }) => path) : report.written)
-  const hosts: PlanHost[] = plan.hosts.filter(({ name }) => due.has(pathOf(name)))
-  const added: PlanHost[] = hosts.filter(({ name }) => showsAll || !old.has(pathOf(name)))
+  const duePaths = new Set(showsAll ? publication.files.map(({ path }) => path) : report.written)
+  const changedHosts: PlanHost[] = plan.hosts.filter(({ name }) => duePaths.has(pathOf(name)))
+  const newHosts: PlanHost[] = changedHosts.filter(({ name }) => showsAll || !old.has(pathOf(name)))
   const bySystem = (all: readonly PlanHost[]) => [
     ...Map.groupBy(all, ({ name }) => systems[systemOf(name, site) ?? 'debian']),
   ]
-  const addresses = new Set(plan.hosts.map(({ address }) => address))
+  const monitoredAddresses = new Set(plan.hosts.map(({ address }) => address))
   // The earlier NRPE files for addresses that the monitoring does not use any more. Their installed copies must be removed.
   const ofFormerAddresses = [...report.written, ...report.removed].flatMap(path => {
     const address: string | undefined = findAgentAddress(path, old.get(path))
-    return address === undefined || addresses.has(address) ? [] : { path, address }
+    return address === undefined || monitoredAddresses.has(address) ? [] : { path, address }
   })
-  const obsolete: string[] = ofFormerAddresses.map(({ address }) => nameOnHost(address, site))
-  const known = new Set(plan.hosts.flatMap(host => host.addresses))
-  const gone: string[] = ofFormerAddresses.flatMap(({ path, address }) =>
-    due.has(path) || known.has(address) ? [] : basename(path, '.cfg'),
+  const obsoleteFiles: string[] = ofFormerAddresses.map(({ address }) => nameOnHost(address, site))
+  const allAddresses = new Set(plan.hosts.flatMap(host => host.addresses))
+  // A host is not gone if it gets a new file, or if its old address is still a further address of some host.
+  const goneHosts: string[] = ofFormerAddresses.flatMap(({ path, address }) =>
+    duePaths.has(path) || allAddresses.has(address) ? [] : basename(path, '.cfg'),
   )
-  const hasObjects: boolean = due.values().some(path => /^(?:nagios|icinga2)\//.test(path))
+  const hasObjects: boolean = duePaths.values().some(path => /^(?:nagios|icinga2)\//.test(path))
   const steps: Step[] = [
-    ...bySystem(added).map(([system, own]) => describePackageStep(own, system)),
-    ...(hosts.length > 0 ? [describeCopyStep(hosts, run)] : []),
-    ...bySystem(hosts).map(([system, own]) => describeAgentStep(own, system, obsolete, site)),
-    ...(secrets && due.has(secrets.path) ? [describeSecretsStep(secrets, publication.folder)] : []),
+    ...bySystem(newHosts).map(([system, own]) => describePackageStep(own, system)),
+    ...(changedHosts.length > 0 ? [describeCopyStep(changedHosts, run)] : []),
+    ...bySystem(changedHosts).map(([system, own]) => describeAgentStep(own, system, obsoleteFiles, site)),
+    ...(secrets && duePaths.has(secrets.path) ? [describeSecretsStep(secrets, publication.folder)] : []),
     ...(hasObjects ? [describeObjectsStep(publication, local, isNaemon)] : []),
-    ...(gone.length > 0 ? [describeRemovalStep(gone, obsolete, site)] : []),
+    ...(goneHosts.length > 0 ? [describeRemovalStep(goneHosts, obsoleteFiles, site)] : []),
   ]
-  const skipped: string =
-    due.size < publication.files.length
+  const aboutAllSteps: string =
+    duePaths.size < publication.files.length
       ? '\nTo see the steps for the other files too, add --all-steps.\n'
       : ''
   if (steps.length === 0)
     return `\nNo file needs to be installed again. To see the steps anyway, add --all-steps.\n`
   const lines = steps.map(([title, ...commands], at) => [`${at + 1}. ${title}`, ...commands].join('\n     '))
-  return `\nNext steps. With ssh to the hosts, lvs-checks setup --classic does all this for you.\n\n${lines.join('\n')}\n${skipped}`
+  return `\nNext steps. With ssh to the hosts, lvs-checks setup --classic does all this for you.\n\n${lines.join('\n')}\n${aboutAllSteps}`
 }
 
 /** The name of the file on its host contains the address, because one machine may be two hosts. */
@@ -99,6 +102,7 @@ function describePackageStep(hosts: readonly PlanHost[], system: DistributionPro
   ]
 }
 
+/** Returns the step with the scp commands. scp gets the address if the name is generated (`lvs-rs-192.0.2.21`) or has a colon. */
 function describeCopyStep(hosts: readonly PlanHost[], { site, publication }: Run): Step {
   return [
     'On this host, copy the NRPE files. If ssh does not know a name, use the address.',
@@ -140,6 +144,7 @@ function renderRemoval(names: readonly string[], directory: string): string {
   return `sudo rm -f ${quoteWords(uniq(names).flatMap(name => [name, join(directory, name)]))}`
 }
 
+/** Returns the step for the hosts that have left the cluster, with one command for each of their distributions. */
 function describeRemovalStep(hosts: readonly string[], obsolete: readonly string[], site: Site): Step {
   const used = uniq(hosts.map(host => systems[systemOf(host, site) ?? 'debian'].nrpe))
   return [
@@ -158,6 +163,10 @@ function describeSecretsStep({ path, groupName }: SecretsFile, folder: string): 
   ]
 }
 
+/**
+ * Returns the step for the monitoring host: install the objects, include them in the main file, verify them, and reload.
+ * The last of `paths` is the file of this cluster.
+ */
 function describeObjectsStep(
   { folder, format, files }: Publication,
   local: DistributionProfile,

@@ -15,7 +15,7 @@ import type { Publication, PublishSettings } from './publication.ts'
 export interface OutputDestination {
   /** Absolute. */
   readonly path: string
-  /** stampOf() before the file was read. */
+  /** stampOf() before the file was read. The file is only replaced or removed if it still has this stamp. */
   readonly stamp: string
 }
 
@@ -59,7 +59,7 @@ export function compareOutputDirectory(
   const refused: UserError[] = []
   for (const file of publication.files) {
     try {
-      const change = compare(file, publication, settings, join(directory, file.path))
+      const change = compareFile(file, publication, settings, join(directory, file.path))
       if (change === undefined) unchanged.push(file.path)
       else if (change === 'kept') kept.push(file.path)
       else changes.push(change)
@@ -72,8 +72,11 @@ export function compareOutputDirectory(
   return { changes, unchanged, kept, refused: [...refused, ...renamed], ...others }
 }
 
-/** Returns the change for one file: undefined if it is up to date, and `kept` if it was edited and `keepsEdits` is set. */
-function compare(
+/**
+ * Returns the change for one file: undefined if it is up to date, and `kept` if it was edited and `keepsEdits` is set.
+ * The mode and the group count too. Where the new file sets none, those of the old one stay.
+ */
+function compareFile(
   file: GeneratedFile,
   publication: Publication,
   settings: PublishSettings,
@@ -90,17 +93,21 @@ function compare(
     ])
   const content = readFile(path, sizeLimit)
   if (!content.ok) throw new UserError(content.text, content.hint)
-  const old = content.value.toString()
-  if (settings.keepsEdits && !settings.replace && isEdited(toUnixText(old), file, publication)) return 'kept'
-  refuseForeign(toUnixText(old), file, publication, settings, path)
+  const oldText = content.value.toString()
+  if (settings.keepsEdits && !settings.replace && isEdited(toUnixText(oldText), file, publication))
+    return 'kept'
+  refuseForeign(toUnixText(oldText), file, publication, settings, path)
   const oldMode = Number(stats.mode) & 0o7777
   const mode = file.mode ?? oldMode
   const owner = { uid: Number(stats.uid), gid: Number(stats.gid) }
-  if (old === text && mode === oldMode && (group ?? owner.gid) === owner.gid) return undefined
+  if (oldText === text && mode === oldMode && (group ?? owner.gid) === owner.gid) return undefined
   return { path, stamp, text, mode, owner, group }
 }
 
-/** True if replacing a file of this cluster would lose an edit. The edit may have removed or moved the header. */
+/**
+ * True if replacing a file of this cluster would lose an edit. The edit may have removed or moved the header.
+ * The header names the cluster, unless all clusters share the file. It has a checksum, and `isIntact` means that this fits.
+ */
 function isEdited(old: string, file: GeneratedFile, { cluster }: Publication): boolean {
   const header = readHeader(old)
   if (header === undefined) return true
@@ -121,22 +128,28 @@ function hasText(old: string, { text }: GeneratedFile): boolean {
 function refuseForeign(
   old: string,
   file: GeneratedFile,
-  { cluster, format: usual }: Publication,
+  { cluster, format: defaultFormat }: Publication,
   { replace = false }: PublishSettings,
-  place: string,
+  absolutePath: string,
 ): void {
-  const { path, isShared, format = usual } = file
-  const name = quotePath(place)
+  const { path, isShared, format = defaultFormat } = file
+  const name = quotePath(absolutePath)
   const header = readHeader(old)
   if (header === undefined)
     throw new UserError(`${name} was not made by lvs-checks objects`, [
       fix('Move this file away, or use another directory'),
     ])
-  const [was, is] = [ownerOf(header.cluster, header.format), ownerOf(isShared ? undefined : cluster, format)]
+  const [oldOwner, newOwner] = [
+    ownerOf(header.cluster, header.format),
+    ownerOf(isShared ? undefined : cluster, format),
+  ]
   if (header.format === format && header.cluster !== undefined && header.cluster !== cluster)
     throw refuseRenamed(name, header.cluster, cluster)
-  if (was !== is)
-    throw new UserError(`${name} was made for ${was}, not for ${is}`, [fix('Use another directory')])
+  if (oldOwner !== newOwner)
+    throw new UserError(`${name} was made for ${oldOwner}, not for ${newOwner}`, [
+      fix('Use another directory'),
+    ])
+  // An intact file must have been made for this path. An edited one may be replaced if it equals the new text.
   if (replace || (header.isIntact ? isMadeFor(header, path) : hasText(old, file))) return
   if (header.isIntact)
     throw new UserError(`${name} is a copy of ${header.path}`, [fix('Replace it: use --replace')])
@@ -168,36 +181,38 @@ function findObsolete(
   readonly renamed: UserError[]
 } {
   const renamed: UserError[] = []
-  const hosts = new Set(files.flatMap(({ text }) => listHosts(text, format)))
+  const ownHosts = new Set(files.flatMap(({ text }) => listHosts(text, format)))
   const removals: OutputDestination[] = []
   const remarks: string[] = []
   const copies: string[] = []
-  const shared: OutputDestination[] = []
+  const sharedFiles: OutputDestination[] = []
   let hasOtherCluster: boolean = false
-  const made = new Set(files.map(({ path }) => join(directory, path)))
+  const newPaths = new Set(files.map(({ path }) => join(directory, path)))
   const ownFormats: Format[] = uniq([format, ...files.flatMap(file => file.format ?? [])])
   for (const path of listFiles(directory)) {
-    const fitting: string[] = ownFormats.filter(format =>
+    const possibleFormats: string[] = ownFormats.filter(format =>
       [formats[format].extension, secretsExtension].includes(extname(path)),
     )
-    if (made.has(path) || fitting.length === 0) continue
+    if (newPaths.has(path) || possibleFormats.length === 0) continue
     const stamp = stampOf(statFile(path))
     const text = readText(path)
     const header = readHeader(text)
-    if (header === undefined || !fitting.includes(header.format)) continue
+    if (header === undefined || !possibleFormats.includes(header.format)) continue
     if (header.cluster !== undefined && header.cluster !== cluster) {
+      // Another cluster still needs the shared files.
       hasOtherCluster = true
-      if (listHosts(text, format).some(host => hosts.has(host)))
+      if (listHosts(text, format).some(host => ownHosts.has(host)))
         renamed.push(refuseRenamed(quotePath(path), header.cluster, cluster))
       continue
     }
+    // An edited file is only removed with `keepsEdits` and `replace` together, as in `--classic --replace`.
     if (!isMadeFor(header, relative(directory, path))) copies.push(path)
     else if (header.isIntact || (keepsEdits && replace))
-      (header.cluster === undefined ? shared : removals).push({ path, stamp })
+      (header.cluster === undefined ? sharedFiles : removals).push({ path, stamp })
     else if (header.cluster !== undefined)
       remarks.push(`${quotePath(path)} is obsolete, but was changed by hand: remove it yourself`)
   }
-  if (removesShared && !hasOtherCluster) removals.push(...shared)
+  if (removesShared && !hasOtherCluster) removals.push(...sharedFiles)
   return { removals, remarks, copies, renamed }
 }
 
@@ -239,6 +254,7 @@ function toUnixText(text: string): string {
   return text.replace(/^\ufeff|\r(?=\n)/g, '')
 }
 
+/** Returns the status of a file without following a symbolic link, or undefined if it does not exist. */
 export function statFile(path: string): BigIntStats | undefined {
   if (!existsSync(dirname(path))) return undefined
   return inDirectoryOf(path, place => lstatSync(place, { bigint: true, throwIfNoEntry: false }))

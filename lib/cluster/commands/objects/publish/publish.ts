@@ -65,12 +65,16 @@ export async function publish(
     try {
       // A killed run may have left hard links. Removing one changes the ctime of its file, so do that before the comparison.
       for (const path of listFiles(directory).filter(isTemporary)) remove(path)
-      const found = compareOutputDirectory(publication, settings, directory)
-      if (found.refused.length > 0 || found.changes.length + found.removals.length === 0)
-        return reportOf(found, directory)
-      return await replace({ publication, settings, survey: found, folder: directory, deadline }).catch(
-        error => ({ ...refuse(error, publication), kept: found.kept }),
-      )
+      const comparison = compareOutputDirectory(publication, settings, directory)
+      if (comparison.refused.length > 0 || comparison.changes.length + comparison.removals.length === 0)
+        return reportOf(comparison, directory)
+      return await replaceFiles({
+        publication,
+        settings,
+        survey: comparison,
+        folder: directory,
+        deadline,
+      }).catch(error => ({ ...refuse(error, publication), kept: comparison.kept }))
     } finally {
       removeScratch(directory)
       unlock()
@@ -80,12 +84,16 @@ export async function publish(
   }
 }
 
-async function replace(candidate: StagedPublication): Promise<PublishReport> {
-  const { survey: found, settings, folder, deadline } = candidate
-  const discard = stage(found.changes)
+/**
+ * Stages the new files, lets the monitoring system verify them, and commits them. `survey` lists what to write and to remove.
+ * Files that cannot be verified are written too, unless `settings.verify` demands a verification.
+ */
+async function replaceFiles(candidate: StagedPublication): Promise<PublishReport> {
+  const { survey: comparison, settings, folder, deadline } = candidate
+  const discard = stage(comparison.changes)
   try {
     const { remarks = [], ...verification } = await verify(candidate).catch(error =>
-      blameCopies(error, found),
+      blameCopies(error, comparison),
     )
     if (verification.kind === 'unverified' && settings.verify === true)
       throw new UserError(`the new files cannot be verified: ${verification.reason}`, [
@@ -93,8 +101,8 @@ async function replace(candidate: StagedPublication): Promise<PublishReport> {
       ])
     if (deadline.signal.aborted)
       throw new UserError('this run was stopped or took too long', [fix('Run this again')])
-    commit(found.changes, found.removals)
-    return reportOf({ ...found, remarks: [...found.remarks, ...remarks] }, folder, verification)
+    commit(comparison.changes, comparison.removals)
+    return reportOf({ ...comparison, remarks: [...comparison.remarks, ...remarks] }, folder, verification)
   } finally {
     discard()
   }
@@ -102,6 +110,7 @@ async function replace(candidate: StagedPublication): Promise<PublishReport> {
 
 /**
  * Rethrows a refusal, with a hint if copies of the generated files exist.
+ * A refusal that has a hint already stays as it is.
  * The monitoring system may reject the new files because it still reads those of a run for another directory.
  */
 function blameCopies(error: unknown, { copies }: DirectoryComparison): never {
@@ -113,7 +122,10 @@ function blameCopies(error: unknown, { copies }: DirectoryComparison): never {
   throw new UserError(error.message, hint, error.details)
 }
 
-/** Lets the monitoring system verify the new files, and loads only the module for that system. */
+/**
+ * Lets the monitoring system verify the new files, and loads only the module for that system. Throws if it rejects them.
+ * With `isExport`, the user installs the files elsewhere, so nothing can verify them here.
+ */
 async function verify(candidate: StagedPublication): Promise<Verification> {
   const { isExport, format } = candidate.publication
   if (isExport) return { kind: 'unasked' }
@@ -197,7 +209,7 @@ export function stage(changes: readonly FileChange[]): () => void {
   for (const change of changes) {
     try {
       makeDirectoryOf(change.path, directories)
-      write(change)
+      writeNewFile(change)
     } catch (error) {
       discard()
       throw refuseAfter('write', change.path, error)
@@ -206,7 +218,7 @@ export function stage(changes: readonly FileChange[]): () => void {
   return discard
 }
 
-/** Creates the directory of a file, with the owner and mode of its parent. */
+/** Creates the missing directories of a file, each with the owner and mode of its parent, and appends them to `made`. */
 function makeDirectoryOf(path: string, made: string[]): void {
   const directory = dirname(path)
   if (existsSync(directory)) return
@@ -220,12 +232,17 @@ function makeDirectoryOf(path: string, made: string[]): void {
   })
 }
 
-function write({ path, text, mode, owner, group }: FileChange): void {
+/**
+ * Writes a file under its temporary name. It gets the `owner` of the file that it replaces, or else that of its directory.
+ * inDirectoryOf() passes a path (`place`) through the opened directory, so that no symbolic link can redirect the write.
+ */
+function writeNewFile({ path, text, mode, owner, group }: FileChange): void {
   inDirectoryOf(path, (place, directory) => {
     const descriptor = openSync(besideOf(place, 'new'), 'wx', 0o600)
     try {
       writeFileSync(descriptor, text)
       const { uid, gid } = owner ?? fstatSync(directory)
+      // setOwnerAndMode() only changes the group as root, but an ordinary user may choose one of its own groups too.
       if (group !== undefined) fchownSync(descriptor, -1, group)
       setOwnerAndMode(descriptor, { uid, gid: group ?? gid }, mode)
       fsyncSync(descriptor)
@@ -245,7 +262,10 @@ function setOwnerAndMode(
   fchmodSync(descriptor, mode)
 }
 
-/** Renames the new files into their places and removes the obsolete ones. If one step fails, all are undone. */
+/**
+ * Renames the new files into their places and removes the obsolete ones. If one step fails, all are undone.
+ * It first refuses a file that has changed since the comparison, which `stamp` reveals.
+ */
 export function commit(changes: readonly FileChange[], removals: readonly OutputDestination[]): void {
   const all = [...changes, ...removals]
   const changed = all.find(({ path, stamp }) => stampOf(statFile(path)) !== stamp)
@@ -253,7 +273,7 @@ export function commit(changes: readonly FileChange[], removals: readonly Output
     throw new UserError(`${quotePath(changed.path)} was changed during this run`, [fix('Run this again')])
   const done: string[] = []
   try {
-    for (const { path } of all) keepOld(path)
+    for (const { path } of all) linkOld(path)
     for (const { path } of changes) {
       inDirectoryOf(path, place => renameSync(besideOf(place, 'new'), place))
       done.push(path)
@@ -264,15 +284,15 @@ export function commit(changes: readonly FileChange[], removals: readonly Output
     }
     for (const { path } of all) inDirectoryOf(path, (_, directory) => fsyncSync(directory))
   } catch (error) {
-    for (const path of done.toReversed()) attempt(() => bringBack(path))
+    for (const path of done.toReversed()) attempt(() => restoreOld(path))
     throw refuseAfter('replace', (all[done.length] ?? all.at(-1))?.path ?? '', error)
   } finally {
     for (const { path } of all) remove(besideOf(path, 'old'))
   }
 }
 
-/** Gives the old file a second name, by which bringBack() finds it. */
-function keepOld(path: string): void {
+/** Gives the old file a second name, by which restoreOld() finds it. A new path has no old file. */
+function linkOld(path: string): void {
   inDirectoryOf(path, place => {
     try {
       linkSync(place, besideOf(place, 'old'))
@@ -282,7 +302,8 @@ function keepOld(path: string): void {
   })
 }
 
-function bringBack(path: string): void {
+/** Undoes the change of one path: puts the old file back, or removes the new one if there was none before. */
+function restoreOld(path: string): void {
   inDirectoryOf(path, place => {
     const old = besideOf(place, 'old')
     if (existsSync(old)) renameSync(old, place)

@@ -37,8 +37,10 @@ const isRoot = runsAsRoot()
 const dumpLimit = 256 * 1024 * 1024
 
 /**
- * Lets `icinga2 daemon -C` read the configuration as it will be. It reads its certificates and the objects of its API in
- * their usual places, and writes its reports to a temporary directory.
+ * Lets `icinga2 daemon -C` read the configuration as it will be: a mirror of its directory, with the new files in place.
+ * Icinga reads its certificates and the objects of its API in their usual places, and writes to a temporary directory.
+ * Returns `unverified` if that is impossible on this host. Throws a `UserError` if Icinga rejects or cannot read the files.
+ * A publication without files is a removal. `survey` lists the files to replace and to remove.
  */
 export async function verifyIcinga2(candidate: StagedPublication): Promise<Verification> {
   const { publication, settings, survey, folder, deadline } = candidate
@@ -47,48 +49,52 @@ export async function verifyIcinga2(candidate: StagedPublication): Promise<Verif
   const command = commandLine(program, 'daemon', '-C', '-c', main)
   const unverified = (reason: string) => ({ kind: 'unverified', command, reason }) as const
   if (!isInstalled(program)) return unverified('Icinga 2 is not installed on this host')
+  // A missing file that the user has named with --main is an error instead.
   if (publication.main === undefined && !existsSync(main))
     return unverified('Icinga 2 is not configured on this host')
   const realMain = findMain(main)
-  const from = dirname(realMain)
-  if (!isBelow(folder, from)) return unverified(`${folder} is not in the configuration directory of ${main}`)
+  const configDirectory = dirname(realMain)
+  if (!isBelow(folder, configDirectory))
+    return unverified(`${folder} is not in the configuration directory of ${main}`)
 
   const defines = constants.flatMap(constant => ['-D', constant])
   const scratch = await makeScratchDirectory(candidate, program, realMain, defines)
-  const [to, cache] = [join(scratch, 'config'), join(scratch, 'cache')]
+  const [mirror, cache] = [join(scratch, 'config'), join(scratch, 'cache')]
   const swap = swapOf(survey)
-  linkConfig(from, to, swap)
+  linkConfig(configDirectory, mirror, swap)
   // ZonesDir does not follow ConfigDir (2.13.6, measured). Icinga writes a report to LogDir if it crashes.
-  const places = { ConfigDir: to, ZonesDir: join(to, 'zones.d'), CacheDir: cache, LogDir: cache }
+  const places = { ConfigDir: mirror, ZonesDir: join(mirror, 'zones.d'), CacheDir: cache, LogDir: cache }
   const argv = [
-    ...['daemon', '-C', '-c', join(to, basename(realMain))],
+    ...['daemon', '-C', '-c', join(mirror, basename(realMain))],
     ...defines,
     ...Object.entries(places).flatMap(([name, path]) => ['-D', `Configuration.${name}=${path}`]),
     ...(await ownAccount(deadline)),
   ]
   const { exitCode, stdout, stderr } = await runVerifier(program, argv, deadline)
-  const report = `${stdout}\n${stderr}`.replaceAll(to, from)
+  const report = `${stdout}\n${stderr}`.replaceAll(mirror, configDirectory)
   if (exitCode !== 0) {
     const errors = linesFrom(report, /\bcritical\//)
     if (publication.files.length === 0) throw refuseRemoval('Icinga 2', errors)
     throw new UserError('Icinga 2 rejects the new files', undefined, errors)
   }
-  const paths = [...swap.replaced.keys()]
+  const newPaths = [...swap.replaced.keys()]
   const warnings = report
     .split('\n')
-    .filter(line => /\bwarning\//.test(line) && paths.some(path => line.includes(path)))
+    .filter(line => /\bwarning\//.test(line) && newPaths.some(path => line.includes(path)))
     .map(line => shorten(clean(line.replace(/^\[[^\]]*\] /, '')), 300))
   // Icinga exits with 0 even if it could not compile a file.
-  const unread = warnings.filter(line => line.includes('Cannot compile file'))
-  if (unread.length > 0)
+  const uncompiled = warnings.filter(line => line.includes('Cannot compile file'))
+  if (uncompiled.length > 0)
     throw new UserError(
       'Icinga 2 cannot read the new files',
       [inspect('Check who may read them', `ls -l ${quoteWord(folder)}`)],
-      unread,
+      uncompiled,
     )
   // Icinga's dump names the file of each object. A new file that it does not name is probably not included.
   const dump = readFile(join(cache, 'icinga2.debug'), dumpLimit)
-  const unused = paths.filter(path => dump.ok && !dump.value.includes(`"${join(to, relative(from, path))}"`))
+  const unused = newPaths.filter(
+    path => dump.ok && !dump.value.includes(`"${join(mirror, relative(configDirectory, path))}"`),
+  )
   const remarks = unused.map(
     path =>
       `Icinga 2 did not use ${path}: check that its configuration includes this file, by a relative path`,
@@ -111,6 +117,7 @@ async function makeScratchDirectory(
   main: string,
   defines: readonly string[],
 ): Promise<string> {
+  // Root asks Icinga for its user and group. The owner of the main file is the fallback.
   let { uid, gid } = statSync(main)
   if (isRoot) {
     const expression = 'Configuration.RunAsUser + ":" + Configuration.RunAsGroup'
@@ -165,6 +172,7 @@ function linkConfig(from: string, to: string, { replaced, removed }: FileSwap): 
  * A link within the configuration directory leads to the new state; any other keeps its target.
  */
 function targetOf(link: string, from: string, placeOf: (path: string) => string): string {
+  // A dangling link is copied as it is.
   if (statSync(link, { throwIfNoEntry: false }) === undefined) return readlinkSync(link)
   const target = realpathSync(link)
   return isBelow(target, from) ? placeOf(target) : target

@@ -28,6 +28,8 @@ const mains = [...listSystems().map(({ nagios }) => nagios.main), '/usr/local/na
 /**
  * Lets `nagios -v` read a copy of nagios.cfg that names the new files instead of the old ones. New warnings count as
  * errors: Nagios only warns about a duplicate service, and then drops it.
+ * So it verifies the present configuration too, and compares. A publication without files is a removal.
+ * Returns `unverified` if Nagios is missing, does not read this directory, or lacks permissions. Throws if it rejects the files.
  */
 export async function verifyNagios(candidate: StagedPublication): Promise<Verification> {
   const { publication, settings, survey, folder, deadline } = candidate
@@ -40,39 +42,40 @@ export async function verifyNagios(candidate: StagedPublication): Promise<Verifi
   if (main === undefined) return unverified('Nagios is not configured on this host')
   const content = readFile(main, 4 * 1024 * 1024)
   if (!content.ok) throw new UserError(content.text, content.hint)
-  const text = content.value.toString()
-  const swapped = swapFiles(text, resolve(main), swapOf(survey))
-  if (swapped === undefined)
+  const mainText = content.value.toString()
+  const newMainText = swapFiles(mainText, resolve(main), swapOf(survey))
+  if (newMainText === undefined)
     return { ...unverified(`${main} does not include ${folder}`), hint: adviseInclude(main, folder) }
   const isRemoval: boolean = publication.files.length === 0
   // Find the cfg_file lines for removed files. The copy lacks them, but the real nagios.cfg would then name a missing file.
-  const named = [...text.matchAll(/^\s*cfg_file\s*=(.*)$/gm)].filter(([, path = '']) =>
+  const linesOfRemoved = [...mainText.matchAll(/^\s*cfg_file\s*=(.*)$/gm)].filter(([, path = '']) =>
     swapOf(survey).removed.has(findRealPath(resolve(dirname(main), path.trim()))),
   )
-  if (isRemoval && named.length > 0)
+  if (isRemoval && linesOfRemoved.length > 0)
     throw new UserError(
       `${main} names a generated file`,
       [fix('Remove this line')],
-      named.map(([line]) => line.trim()),
+      linesOfRemoved.map(([line]) => line.trim()),
     )
 
-  const group = await findId('group', readVariable(text, 'nagios_group'), deadline)
+  const group = await findId('group', readVariable(mainText, 'nagios_group'), deadline)
   const copy = join(makeScratch(folder, group), 'nagios.cfg')
-  writeFileSync(copy, swapped)
+  writeFileSync(copy, newMainText)
   // Nagios reads it as its own user, whatever the umask of this process is.
   chmodSync(copy, 0o644)
-  const after = await runVerifier(program, ['-v', copy], deadline)
-  const before = await runVerifier(program, ['-v', main], deadline)
+  const withNewFiles = await runVerifier(program, ['-v', copy], deadline)
+  const withOldFiles = await runVerifier(program, ['-v', main], deadline)
   // Behind this mark, Nagios gives general advice.
-  const [report = ''] = after.stdout.replaceAll(copy, main).split('***>', 1)
-  if (after.exitCode !== 0) {
+  const [report = ''] = withNewFiles.stdout.replaceAll(copy, main).split('***>', 1)
+  if (withNewFiles.exitCode !== 0) {
     const errors = linesFrom(report, /^\s*(?:Error|Warning: Duplicate)/)
-    const wasValid: boolean = before.exitCode === 0
-    if (!wasValid && lacksPermission(after.stdout))
+    const wasValid: boolean = withOldFiles.exitCode === 0
+    // If the present files are valid, this user can verify, and a refused permission is a real error of the new files.
+    if (!wasValid && lacksPermission(withNewFiles.stdout))
       return unverified('Nagios can only verify as root or as its own user')
     if (isRemoval)
       throw report.includes('There are no services defined')
-        ? refuseEmpty(report, text, main, candidate)
+        ? refuseEmpty(report, mainText, main, candidate)
         : refuseRemoval('Nagios', errors)
     throw new UserError(
       `Nagios rejects the new files${wasValid ? '' : ', and the current ones too'}`,
@@ -82,15 +85,15 @@ export async function verifyNagios(candidate: StagedPublication): Promise<Verifi
   }
   // Nagios starts despite warnings, and a removal adds no duplicate.
   if (isRemoval) return { kind: 'verified', command }
-  const current = new Set(warningsIn(before.stdout))
-  const added = warningsIn(nameFinalPaths(report)).filter(line => !current.has(line))
-  if (added.length === 0)
+  const oldWarnings = new Set(warningsIn(withOldFiles.stdout))
+  const newWarnings = warningsIn(nameFinalPaths(report)).filter(line => !oldWarnings.has(line))
+  if (newWarnings.length === 0)
     return {
       kind: 'verified',
       command,
       remarks: [
-        ...adviseRetention(text, main, publication),
-        ...adviseLongNotifications(text, main, publication),
+        ...adviseRetention(mainText, main, publication),
+        ...adviseLongNotifications(mainText, main, publication),
       ],
     }
   throw new UserError(
@@ -100,7 +103,7 @@ export async function verifyNagios(candidate: StagedPublication): Promise<Verifi
         'Correct the site file: Nagios drops duplicate definitions, and without contacts it notifies nobody',
       ),
     ],
-    linesFrom(added.join('\n')),
+    linesFrom(newWarnings.join('\n')),
   )
 }
 
@@ -110,7 +113,7 @@ export async function verifyNagios(candidate: StagedPublication): Promise<Verifi
  */
 function refuseEmpty(
   report: string,
-  text: string,
+  mainText: string,
   main: string,
   { survey, folder }: StagedPublication,
 ): UserError {
@@ -119,7 +122,7 @@ function refuseEmpty(
   const fits: boolean =
     existsSync(sample) &&
     report.includes('There are no hosts defined') &&
-    /^cfg_file=.*templates\.cfg/m.test(text)
+    /^cfg_file=.*templates\.cfg/m.test(mainText)
   const files = new Set([...swapOf(survey).removed, join(folder, 'lvs-commands.cfg')])
   return new UserError('Nagios would have no service left, and cannot run without one', [
     fix(
@@ -134,9 +137,9 @@ function refuseEmpty(
  * Advises retain_state_information if it is off.
  * The services that notify need their previous output, and only the sample file of Nagios turns the setting on.
  */
-function adviseRetention(text: string, main: string, { files }: Publication): string[] {
-  const hasMemory: boolean = files.some(file => file.text.includes('--previous '))
-  if (!hasMemory || Number(readVariable(text, 'retain_state_information')) > 0) return []
+function adviseRetention(mainText: string, main: string, { files }: Publication): string[] {
+  const usesPrevious: boolean = files.some(file => file.text.includes('--previous '))
+  if (!usesPrevious || Number(readVariable(mainText, 'retain_state_information')) > 0) return []
   return [
     'After each reload, Nagios repeats its alarms, and may miss their end.',
     `hint: Set retain_state_information=1 in ${main}`,
@@ -147,14 +150,15 @@ function adviseRetention(text: string, main: string, { files }: Publication): st
  * Advises adding $LONGSERVICEOUTPUT$ to the e-mail command.
  * The sample command of Nagios sends only the first line, which is often too short for the fix.
  */
-function adviseLongNotifications(text: string, main: string, { files }: Publication): string[] {
+function adviseLongNotifications(mainText: string, main: string, { files }: Publication): string[] {
+  // The generated files have their own e-mail command.
   if (files.some(file => file.text.includes('$CONTACTEMAIL$'))) return []
-  const isShort = (line: string): boolean =>
+  const sendsFirstLine = (line: string): boolean =>
     line.length < 4_000 &&
     /^\s*command_line\s.*\$SERVICEOUTPUT\$.*\$CONTACTEMAIL\$/.test(line) &&
     !line.includes('$LONGSERVICEOUTPUT$')
   const readLines = (path: string): string[] => readText(path, 1024 * 1024).split('\n')
-  const file = listIncluded(text, resolve(main)).find(path => readLines(path).some(isShort))
+  const file = listIncluded(mainText, resolve(main)).find(path => readLines(path).some(sendsFirstLine))
   if (file === undefined) return []
   const edit: string = String.raw`/CONTACTEMAIL/s/\$SERVICEOUTPUT\$/&\\n$LONGSERVICEOUTPUT$/`
   return [

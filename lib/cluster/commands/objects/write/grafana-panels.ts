@@ -1,4 +1,4 @@
-/** Panels that every Grafana has, in the JSON of its dashboards. */
+/** Builds the JSON of dashboard panels. It only uses the panel types that Grafana has without plugins. */
 
 export interface Panel {
   readonly type: 'row' | 'stat' | 'state-timeline' | 'table' | 'timeseries'
@@ -15,7 +15,7 @@ interface Subject extends Pick<Panel, 'title' | 'size'> {
   readonly noValue?: string
 }
 
-/** The text and the colour of each value. */
+/** The text and the colour that a panel shows in place of each number. */
 export type Meanings = Readonly<Record<number, readonly [text: string, colour: string]>>
 
 interface ValueFormat {
@@ -26,7 +26,7 @@ interface ValueFormat {
   readonly colours?: readonly [string, ...(readonly [from: number, colour: string])[]]
 }
 
-/** Expressions by their legends. */
+/** PromQL expressions by their legends. */
 type Queries = Readonly<Record<string, string>>
 
 export const datasource = { type: 'prometheus', uid: '$datasource' } as const
@@ -99,6 +99,7 @@ interface Column extends ValueFormat {
 
 /**
  * Joins the queries of its columns by their labels.
+ * Grafana names the value of a single query `Value`, and those of several `Value #A`, `Value #B`. They get the titles instead.
  * @param labels with the titles of their columns
  * @param isDescending how the first value sorts the rows
  */
@@ -162,10 +163,12 @@ function listTargets(queries: Queries, more: object): object[] {
   }))
 }
 
+/** Returns the letter by which Grafana refers to a query: A for the first one. */
 function refIdOf(at: number): string {
   return String.fromCharCode(65 + at)
 }
 
+/** Converts a format to Grafana's field settings: `colours` to thresholds, and `meanings` to value mappings. */
 function writeFormat({ meanings, colours = ['text'], ...numbers }: ValueFormat): object {
   const [lowest, ...limits] = colours
   const steps = [{ color: lowest, value: null }, ...limits.map(([value, color]) => ({ color, value }))]

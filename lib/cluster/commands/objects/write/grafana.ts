@@ -45,13 +45,15 @@ const sumOfDirectors = (labels: string, expr: string): string =>
   `sum by (${labels}) (max by (host, ${labels}) (${expr}))`
 const rateOf = (labels: string, name: string): string =>
   sumOfDirectors(labels, `rate(${ofServices(name)}[$__rate_interval])`)
+/** The expression for the seconds since the last run. */
 const age = `time() - max(${ofCluster('lvs_cluster_last_run_timestamp_seconds')})`
 
 /** Returns the dashboard. It opens with the cluster of this site file, but can show each one that Prometheus has. */
 export function renderGrafanaFiles(site: Site): GeneratedFile[] {
   const { cluster } = site
-  const pace = findMetricsTiming(site)
-  const step = Math.ceil(pace.pause + pace.timeout)
+  const timing = findMetricsTiming(site)
+  // A run and the pause after it: within these seconds, the metrics change at least once.
+  const step = Math.ceil(timing.pause + timing.timeout)
   const dashboard = {
     // Grafana accepts 40 characters.
     uid: `lvs-${cluster.slice(0, 27)}-${crc32(cluster).toString(16)}`,
@@ -60,12 +62,13 @@ export function renderGrafanaFiles(site: Site): GeneratedFile[] {
     tags: ['lvs', 'keepalived'],
     schemaVersion: 37,
     editable: true,
+    // All charts share one crosshair.
     graphTooltip: 1,
     refresh: '30s',
     time: { from: 'now-6h', to: 'now' },
     templating: { list: listVariables(cluster) },
     panels: arrange([
-      ...listOverview(pace),
+      ...listOverview(timing),
       ...listServices(step),
       ...listClients(step),
       ...listDirectors(step),
@@ -82,6 +85,7 @@ function listVariables(cluster: string): object[] {
     label,
     datasource,
     query: `label_values(${series}, ${name})`,
+    // Query the values again when the time range changes, and sort them alphabetically.
     refresh: 2,
     sort: 1,
   })
@@ -98,41 +102,45 @@ function listVariables(cluster: string): object[] {
   ]
 }
 
+/** Returns the top panels: the verdicts on clients and redundancy, the last failover, the age, the causes and the history. */
 function listOverview({ oldest }: MetricsTiming): Panel[] {
   // Drops metrics that are older than `oldest` seconds. node_exporter keeps serving the last file, which must not look current.
   const fresh = (expr: string): string => `(${expr}) and on () (${age} <= ${oldest})`
+  // If `expr` is empty, selects `value` instead, with `text` as its `label`.
   const orElse = (expr: string, label: string, text: string, value: string): string =>
     `(${expr}) or on () label_replace(${value}, "${label}", "${text}", "", "")`
   // Selects the verdict as text, with its state as the value. A `qualified` verdict has no alarm, but is not confirmed.
-  const judge = (question: Question): string => {
-    const words = (isQualified: boolean): string =>
+  const selectVerdict = (question: Question): string => {
+    const verdictText = (isQualified: boolean): string =>
       `max by (verdict) (${ofCluster('lvs_cluster_verdict_info', `, question="${question}", qualified="${isQualified}"`)})`
     const state = `scalar(max(${ofCluster(`lvs_cluster_${question}_state`)}))`
-    return fresh(`${words(false)} * ${state} or ${words(true)} * ${neutralState}`)
+    return fresh(`${verdictText(false)} * ${state} or ${verdictText(true)} * ${neutralState}`)
   }
   const verdicts: Meanings = { ...states, [neutralState]: ['no alarm, not confirmed', 'blue'] }
-  const verdict = (question: Question, title: string, description: string): Panel =>
+  const verdictTile = (question: Question, title: string, description: string): Panel =>
     tile(
       { title, description, size: [9, 5] },
-      { '{{verdict}}': orElse(judge(question), 'verdict', 'No current data', 'vector(3)') },
+      { '{{verdict}}': orElse(selectVerdict(question), 'verdict', 'No current data', 'vector(3)') },
       { meanings: verdicts },
       'name',
     )
-  const named = (name: string, text: string): string =>
+  // Sets the label `rule`, which the table shows as the cause. `$1` is the label `error`.
+  const withRuleLabel = (name: string, text: string): string =>
     `label_replace(${ofCluster(name)}, "rule", "${text}", "error", "(.*)")`
+  // An `_info` metric is always 1, so a factor gives it its state: a failover risk stays WARNING, and an error becomes UNKNOWN.
   const causes = `max by (host, rule) (${[
     ofCluster('lvs_cluster_cause'),
     ofCluster('lvs_cluster_weakness_info'),
-    `${named('lvs_cluster_error_info', '$1')} * 3`,
-    `${named('lvs_cluster_maintenance_info', 'in maintenance')} * ${neutralState}`,
+    `${withRuleLabel('lvs_cluster_error_info', '$1')} * 3`,
+    `${withRuleLabel('lvs_cluster_maintenance_info', 'in maintenance')} * ${neutralState}`,
   ].join(' or ')})`
   return [
-    verdict(
+    verdictTile(
       'clients',
       'Are clients served?',
       'According to requests through the VIPs, and to the traffic of real clients.',
     ),
-    verdict(
+    verdictTile(
       'redundancy',
       'Is there redundancy?',
       'Blue: nothing alarms, but the checks cannot confirm redundancy.',
@@ -174,7 +182,7 @@ function listOverview({ oldest }: MetricsTiming): Panel[] {
         description: 'The states of Clients and Redundancy. No check ran during a gap.',
         size: [15, 5],
       },
-      { Clients: `max(${judge('clients')})`, Reserve: `max(${judge('redundancy')})` },
+      { Clients: `max(${selectVerdict('clients')})`, Reserve: `max(${selectVerdict('redundancy')})` },
       verdicts,
     ),
   ]

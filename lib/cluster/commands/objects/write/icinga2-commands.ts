@@ -23,7 +23,7 @@ import {
 import { catchUpLines } from './icinga2-zone.ts'
 
 /** Options that make no sense for a monitoring system. */
-const unused = ['output', 'version', 'help', 'agent', 'service-of']
+const omittedOptions = ['output', 'version', 'help', 'agent', 'service-of']
 const serveTemplate = 'lvs_serve'
 /**
  * The custom variable in which a numbered service names its main service, Clients or Redundancy.
@@ -31,6 +31,7 @@ const serveTemplate = 'lvs_serve'
  */
 export const mainServiceVariable: string = 'lvs_main_service'
 
+/** The custom variables for --service-of: its value, and whether the check gets it. */
 const [serviceHost, isMisplaced] = ['lvs_service_host', 'lvs_service_is_misplaced']
 export const aboutServiceOf: string =
   'The host of a service that may run on another one. The check then is UNKNOWN.'
@@ -40,6 +41,7 @@ export const hostOfService: string = 'macro("$address$") || macro("$address6$") 
  * Returns an expression of Icinga that is true if a service may examine another machine than its host, as it does without
  * a command_endpoint. Only then the check gets --service-of, which an older agent would refuse.
  * @param hostname the variable that turns the command into a host check. A service inherits it from its host.
+ * The test is true if the service only inherits this variable, or if nothing sets it and the service runs on another node.
  */
 export function testMisplaced(hostname?: string): string {
   const isElsewhere: string = '!macro("$service.command_endpoint$") && macro("$host.name$") != NodeName'
@@ -68,6 +70,7 @@ export function renderPlainIcingaCommands(checks: readonly Check[]): string {
   return `// Icinga skips this file if the package has defined the same commands.\n${unlessPackaged(`\n${commands.join('\n')}`)}`
 }
 
+/** Wraps commands in a condition. The commands of the package come with the template for `serve`, so that reveals them. */
 function unlessPackaged(commands: string): string {
   return `if (!get_templates(CheckCommand).any(each => each.name == ${icingaString(serveTemplate)})) {\n${commands}}\n`
 }
@@ -81,19 +84,21 @@ function renderCommand(check: Check, mode: AnyMode, nameOf?: (name: string) => s
   const flags: string[] = modeWordsOf(check, mode).map(icingaString)
   const words = [`PluginDir + ${icingaString(`/${check.name}`)}`, ...flags]
   const table: OptionTable = { ...mode.options, ...commonOptionsBeside([mode]) }
-  const options = Object.entries(table).filter(([name]) => !unused.includes(name))
+  const options = Object.entries(table).filter(([name]) => !omittedOptions.includes(name))
   const variableOf = (name: string): string => icingaVariable(check, mode.flag, name)
   // Only these checks use the address of their host. The others examine the machine that they run on.
   const address = check.name.startsWith('check_vip_') ? addressOption(mode.options) : undefined
-  const isGuarded: boolean = 'service-of' in mode.options
-  const guard: string[] = [`value = ${macro(serviceHost)}`, `set_if = ${macro(isMisplaced)}`]
-  const forServe: string[] = [
+  // With --service-of, a check of the local machine is UNKNOWN if its service belongs to another host.
+  const hasServiceOf: boolean = 'service-of' in mode.options
+  const serviceOfLines: string[] = [`value = ${macro(serviceHost)}`, `set_if = ${macro(isMisplaced)}`]
+  // The same arguments for ifw-api, the built-in command with which Icinga asks `lvs-checks serve` instead of starting a plugin.
+  const apiLines: string[] = [
     '',
     `  vars.ifw_api_command = ${icingaString(check.name)}`,
     '  vars.ifw_api_arguments = {',
     ...flags.map(flag => `    ${flag} = { set_if = true }`),
     ...options.flatMap(([name, option]) => renderApiArgument(name, option, variableOf(name))),
-    ...(isGuarded ? [`    "--service-of" = { ${guard.join('; ')} }`] : []),
+    ...(hasServiceOf ? [`    "--service-of" = { ${serviceOfLines.join('; ')} }`] : []),
     '  }',
   ]
   return [
@@ -107,15 +112,16 @@ function renderCommand(check: Check, mode: AnyMode, nameOf?: (name: string) => s
     '  timeout = 1m',
     '  arguments = {',
     ...options.flatMap(([name, option]) => renderArgument(name, option, variableOf(name))),
-    ...(isGuarded ? argument('--service-of', aboutServiceOf, ...guard) : []),
+    ...(hasServiceOf ? argument('--service-of', aboutServiceOf, ...serviceOfLines) : []),
     '  }',
-    ...(isGuarded
+    ...(hasServiceOf
       ? [
           `  vars.${serviceHost} = {{ ${hostOfService} }}`,
+          // A mode with `hostCheckLimit` only probes a host from outside if it gets --hostname.
           `  vars.${isMisplaced} = {{ ${testMisplaced(mode.hostCheckLimit && variableOf('hostname'))} }}`,
         ]
       : []),
-    ...(nameOf === undefined ? [] : forServe),
+    ...(nameOf === undefined ? [] : apiLines),
     ...(address === undefined ? [] : ['', `  vars.${variableOf(address)} = "$check_address$"`]),
     '}',
     '',
@@ -129,15 +135,16 @@ const macro = (variable: string): string => icingaString(`$${variable}$`)
  */
 function renderArgument(name: string, option: Option, variable: string): string[] {
   const about = describe(name, option)
-  const own = macro(variable)
+  const variableMacro = macro(variable)
   if (option.type === 'flag' || option.type === 'count')
-    return argument(`--${name}`, about, `set_if = ${own}`)
-  if (option.type === 'single') return argument(`--${name}`, about, `value = ${own}`)
-  if (option.type === 'many') return argument(`--${name}`, about, `value = ${own}`, 'repeat_key = true')
+    return argument(`--${name}`, about, `set_if = ${variableMacro}`)
+  if (option.type === 'single') return argument(`--${name}`, about, `value = ${variableMacro}`)
+  if (option.type === 'many')
+    return argument(`--${name}`, about, `value = ${variableMacro}`, 'repeat_key = true')
   const value = icingaValueVariable(variable, option)
   return [
     // Without this condition, the option would be there twice. From Icinga 2.14 on, `separator` could replace it.
-    ...argument(`--${name}`, about, `set_if = {{ macro(${own}) && !macro(${macro(value)}) }}`),
+    ...argument(`--${name}`, about, `set_if = {{ macro(${variableMacro}) && !macro(${macro(value)}) }}`),
     ...argument(
       `--${name}=`,
       `${about} This is its value: ${option.kind.placeholder}.`,
@@ -178,6 +185,8 @@ function describe(name: string, option: Option): string {
  * Before each check, it chooses ifw-api if `lvs-checks serve` has published its offer file, and otherwise the plugin.
  * A master always resolves the macros as for the plugin, so each agent chooses for itself.
  * In `choose`, `args[at]` are the resolved macros, which are null for a local check, and `args[at + 1]` says whether to use them.
+ * `choose` tests in this order: a node that has missed results of its zone skips the check; a numbered service answers with
+ * `dummy` while it and its main service are OK, and else runs the plugin; any other check uses the API if `canSend` allows it.
  */
 function renderServeTemplate(name: string): string {
   return `// While \`lvs-checks serve\` runs on this host, Icinga 2.14 and later start no process for these checks.

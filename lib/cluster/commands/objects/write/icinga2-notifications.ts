@@ -45,7 +45,10 @@ export function renderPrevious({ services }: PlanAlarmServices): string[] {
   ]
 }
 
-/** Renders the variable for `--downtimes`. It skips unknown hosts, because a satellite may not know a host of another zone. */
+/**
+ * Renders the variable for `--downtimes`: `1,1 NAME,NAME`, with the agents and the backends that have a downtime.
+ * It skips unknown hosts, because a satellite may not know a host of another zone.
+ */
 export function renderDowntimes(plan: ClusterPlan, command: 'lvs_cluster' | 'lvs_failover'): string[] {
   return [
     `vars.${command}_downtimes = {{`,
@@ -66,10 +69,11 @@ export function hasOwnNotifications({ questions }: ClusterPlan): boolean {
 
 /** Notifications for the services of each question, if the site file gives one its own contacts or hours. */
 export function renderNotifications(plan: ClusterPlan, site: Site): string[] {
-  const isOwn: boolean = hasOwnNotifications(plan)
+  const needsOwnRules: boolean = hasOwnNotifications(plan)
   // A question without its own Notification is left to the user's rules, which notify the contacts of the cluster.
-  const questions = plan.questions.filter(({ contacts }) => isOwn || contacts !== undefined)
-  const certificates = isOwn ? plan.certificates : undefined
+  const questions = plan.questions.filter(({ contacts }) => needsOwnRules || contacts !== undefined)
+  // The reminder about certificates is on the same host, so it loses the usual rule too.
+  const certificates = needsOwnRules ? plan.certificates : undefined
   const render = (
     { host, name }: ClusterService,
     { contacts = site.contacts, period }: PlanAlarmServices | PlanReminder,

@@ -36,11 +36,13 @@ import { chooseCalls } from './relay.ts'
  * `site.icinga2` is set if satellites run the checks. Contacts and notifications then go into another file.
  */
 export function renderIcinga2(plan: ClusterPlan, site: Site, checks: Checks): string {
+  // The user's own configuration already defines a host that `exists`.
   const hosts = plan.hosts.filter(({ exists }) => !exists)
   const byHost = Map.groupBy(plan.services, ({ host }) => host)
   const callOf = chooseCalls(plan, site, checks)
   return [
     ...(site.icinga2 === undefined ? renderIcingaContacts(site) : []),
+    // `false`: the templates turn notifications off. The services that notify turn them on again.
     ...renderIcingaTemplates(site, `lvs-${site.cluster}`, false),
     ...plan.groups.map(({ kind, name, alias }) =>
       object(kind === 'hosts' ? 'HostGroup' : 'ServiceGroup', name, [assign('display_name', alias)]),
@@ -69,22 +71,24 @@ function renderClusterServices(
   checks: Checks,
 ): string[] {
   const { cluster } = site
-  const withoutNotificationRule = hasOwnNotifications(plan) ? ['vars.notification = null'] : []
+  // Debian's notification rule applies to the objects with this variable. It must not notify beside our own Notifications.
+  const disableUsualRule = hasOwnNotifications(plan) ? ['vars.notification = null'] : []
   const host = object('Host', whole.host, [
     `import ${icingaString(`lvs-${cluster}-host`)}`,
     assign('display_name', `LVS ${cluster}`),
     assign('check_command', 'dummy'),
     assign('vars.dummy_text', `The service ${whole.name} shows the state of the cluster`),
-    ...withoutNotificationRule,
+    ...disableUsualRule,
   ])
   const downtimes = renderDowntimes(plan, 'lvs_cluster')
   const notifyingServices = plan.questions.flatMap(question =>
     question.services.map((service, at) =>
       renderService(service, site, checks, [
         'enable_notifications = true',
-        ...withoutNotificationRule,
+        ...disableUsualRule,
         // On an overloaded host, each killed check would send a notification. Only the service Clients should report that.
         ...(service === plan.questions[0]?.services[0] ? [] : ['check_timeout = 10m']),
+        // These variables pass the earlier results. Only the main service, the first one, gets a handover and downtimes.
         ...renderPrevious(question),
         ...renderMemory(site),
         ...(at === 0 ? [...renderHandover(service), ...downtimes] : renderNumbered(question, checks)),
@@ -100,7 +104,8 @@ function renderClusterServices(
     ...render(plan.configuration, []),
     ...render(plan.failover, renderDowntimes(plan, 'lvs_failover')),
     ...notifyingServices,
-    ...render(certificates, ['enable_notifications = true', ...withoutNotificationRule]),
+    ...render(certificates, ['enable_notifications = true', ...disableUsualRule]),
+    // Our own Notification has the interval of the reminder. The user's rules get it from a template.
     ...(certificates === undefined || hasOwnNotifications(plan) ? [] : [renderRepeat(certificates, site)]),
   ]
 }
@@ -160,12 +165,16 @@ function renderService(
   ])
 }
 
+/** Renders the variable for --shared, with which a service uses the snapshot that the services of its cluster share. */
 function renderSharing(call: CheckCall, sharing: Sharing, checks: Checks): string {
   const name: string = icingaVariable(checkOf(call, checks), call.mode, 'shared')
   return assign(`vars.${name}`, writeSharing(sharing, '$service.state_type$,$service.state$'))
 }
 
-/** While the agent of a host does not answer, the services that need it are neither checked nor notified. */
+/**
+ * Renders the dependencies of one host: while its agent does not answer, the services on it are neither checked nor notified.
+ * The service without a `call` checks the agent itself, and those with a `command` run on the agent.
+ */
 function renderAgentDependencies(services: readonly ClusterService[]): string[] {
   const agent = services.find(({ call }) => call === undefined)
   if (agent === undefined) return []

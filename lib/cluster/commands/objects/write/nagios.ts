@@ -37,11 +37,13 @@ export function renderNagios(plan: ClusterPlan, site: Site, checks: Checks): str
   const prefix = `lvs-${site.cluster}`
   return [
     ...renderNagiosContacts(site),
+    // `false`: the templates turn notifications off. The services that notify turn them on again.
     ...renderNagiosTemplates(site, prefix, false),
     ...plan.groups.map(({ kind, name, alias }) => {
       const type = kind === 'hosts' ? 'hostgroup' : 'servicegroup'
       return define(type, { [`${type}_name`]: name, alias: nagiosText(alias) })
     }),
+    // The user's own configuration already defines a host that `exists`.
     ...plan.hosts
       .filter(({ exists }) => !exists)
       .map(host => renderNagiosHost(host, prefix, renderNagiosCall(host.call, checks))),
@@ -88,12 +90,12 @@ function renderClusterServices(
     notifications_enabled: 0,
   }
   // --downtimes uses the macros of this group. A macro for one host fails if its name contains a colon, as an IPv6 address does.
-  const group = {
+  const hostGroup = {
     hostgroup_name: `lvs-${cluster}-servers`,
     alias: `LVS ${cluster}: directors and real servers`,
     members: listAgentHosts(plan).join(','),
   }
-  const downtimes = `--downtimes '$HOSTDOWNTIME:${group.hostgroup_name}:,$ $HOSTNAME:${group.hostgroup_name}:,$'`
+  const downtimes = `--downtimes '$HOSTDOWNTIME:${hostGroup.hostgroup_name}:,$ $HOSTNAME:${hostGroup.hostgroup_name}:,$'`
   const render = (
     service: ClusterService | undefined,
     more: Directives,
@@ -102,7 +104,7 @@ function renderClusterServices(
   return [
     define('command', command),
     define('host', host),
-    define('hostgroup', group),
+    define('hostgroup', hostGroup),
     ...render(service, { notifications_enabled: 0 }, [downtimes]),
     // UNKNOWN sends no notification: a director that does not respond has an alarm of its own.
     ...render(plan.configuration, { notification_options: 'w,c,r' }, []),
@@ -131,6 +133,7 @@ function renderWatchdog(
   snapshotInterval = 0,
 ): string {
   const maxAge: number = 2 * Math.max(checkSeconds, interval, retry, snapshotInterval)
+  // A result is overdue after two intervals. `$$` is a dollar sign for the shell, and the other `$…$` are macros of Nagios.
   const isOverdue = `$$((age < 0 || age > ${maxAge} && age < ${maxAge + orphanSeconds}))`
   const schedule = `echo '[$TIMET$] SCHEDULE_SVC_CHECK;${host};${name};$TIMET$' 1<>'$COMMANDFILE$'`
   return `(age=$$(($TIMET$ - $LASTSERVICECHECK:${host}:${name}$)); test ${isOverdue} = 1 -a -p '$COMMANDFILE$' && ${schedule}); `
@@ -160,11 +163,11 @@ function renderQuestion(
   if (main?.call === undefined) return []
   const { name, service } = checkOf(main.call, checks)
   const { about } = main.call.options
-  const isCalm = `test '$SERVICESTATE:${main.host}:${main.name}$,$SERVICESTATE$' = OK,OK`
-  const calm: string = renderLine(service, 'OK', noFurtherAlarm).trimEnd()
+  const testBothOk = `test '$SERVICESTATE:${main.host}:${main.name}$,$SERVICESTATE$' = OK,OK`
+  const okOutput: string = renderLine(service, 'OK', noFurtherAlarm).trimEnd()
   const command = {
     command_name: `lvs-${site.cluster}-${about}-news`,
-    command_line: `${isCalm} && echo '${calm}' || exec $USER1$/${name} $ARG1$`,
+    command_line: `${testBothOk} && echo '${okOutput}' || exec $USER1$/${name} $ARG1$`,
   }
   const [notifying, previous] = [listNotifying(question, site), renderPrevious(question, site)]
   return [
@@ -194,11 +197,15 @@ function listNotifying(
     contact_groups: list(contacts?.groups),
     notification_period: hours,
     // Nagios cannot notify at an hour at which it does not check.
+    // So the service is checked in its own hours, unless the cluster is checked all the time.
     check_period: site.period === '24x7' ? undefined : hours,
   }
 }
 
-/** Renders the options --memory and --previous. The single quotes are safe, because the output of `--about` contains none. */
+/**
+ * Renders --previous, which gives a service the last results of its question, and --memory, with which the check saves its alarm
+ * state in the state directory instead of its output. The single quotes are safe, because the output of `--about` contains none.
+ */
 function renderPrevious({ services }: PlanAlarmServices, { notify, cluster }: Site): string {
   const macro = (name: string, service?: ClusterService) => `$${name}:${service?.host}:${service?.name}$`
   const [main] = services
@@ -227,6 +234,7 @@ function renderService(
   commandName?: string,
 ): string {
   const { call, command, interval, retry, shared } = service
+  // With `shared`, the service uses the snapshot that the services of its cluster share.
   const sharing =
     shared === undefined ? [] : [`--shared '${writeSharing(shared, '$SERVICESTATETYPE$,$SERVICESTATE$')}'`]
   const agent = ['lvs_nrpe', nrpe.port, nrpe.timeout]

@@ -63,6 +63,7 @@ function nameUnit(cluster: string): string {
 /**
  * The shell script that writes the metrics file. Its first argument is the file, and the others are the command.
  * A refused option or a killed run must not replace the metrics.
+ * So the exit code must be that of a check, and the output must have the state of the cluster.
  */
 const script = [
   '"$@" >"$0.new";',
@@ -133,7 +134,7 @@ WantedBy=timers.target
 `
 }
 
-/** @throws RangeError if a line of a unit cannot contain the word */
+/** Quotes a word for ExecStart, in which `$` and `%` must be doubled. Throws a RangeError for a control character. */
 function quoteForUnit(word: string): string {
   if (/\p{Cc}/u.test(word)) throw new RangeError(`a unit of systemd cannot contain ${quote(word)}`)
   if (/^[\w@+=:,./-]+$/.test(word)) return word
@@ -146,7 +147,7 @@ interface Alert {
   /** Default: warning. */
   readonly severity?: 'critical'
   readonly expr: string
-  /** How many seconds the condition must last. Default: the `patience` of its question. */
+  /** How many seconds the condition must last. Default: the `patience` of its question, which follows from its attempts. */
   readonly wait?: number
   /** The rule puts the name of the cluster before it. */
   readonly summary: string
@@ -188,40 +189,45 @@ function renderRules(cluster: string, status: string, unit: string, timing: Metr
  */
 function listAlerts(cluster: string, status: string, unit: string, { oldest }: MetricsTiming): Alert[] {
   // If the target has a label of the same name, Prometheus renames ours to exported_NAME.
-  const select = (name: string, more = ''): string =>
+  const selectOfCluster = (name: string, more = ''): string =>
     `(${name}{cluster="${cluster}", exported_cluster=""${more}} or ${name}{exported_cluster="${cluster}"${more}})`
-  const restore = (label: string, expr: string): string =>
+  const restoreLabel = (label: string, expr: string): string =>
     `label_replace(${expr}, "${label}", "$1", "exported_${label}", "(.+)")`
   // Two hosts may collect the same cluster.
-  const latest = (name: string): string => `max${select(`lvs_cluster_${name}`)}`
+  const highest = (name: string): string => `max${selectOfCluster(`lvs_cluster_${name}`)}`
   const firing = (...names: readonly string[]): string =>
     `ALERTS{cluster="${cluster}", alertstate="firing", alertname=~"${names.join('|')}"}`
-  const list = (expr: string, text: string): string =>
+  // Returns a template that repeats `text` for each series of `expr`, when the alert fires.
+  const renderEach = (expr: string, text: string): string =>
     `{{ range query \`topk(${maxCauses}, ${expr})\` }}${text}{{ end }}`
   const place = '{{ with .Labels.host }} on {{ . }}{{ end }}'
-  const causes = list(
-    `max by (rule, host) (${restore('host', select('lvs_cluster_cause'))})`,
+  const causes = renderEach(
+    `max by (rule, host) (${restoreLabel('host', selectOfCluster('lvs_cluster_cause'))})`,
     `Cause: {{ .Labels.rule }}${place}. `,
   )
-  const risks = list(
-    `max by (rule, host) (${restore('host', select('lvs_cluster_weakness_info'))})`,
+  const risks = renderEach(
+    `max by (rule, host) (${restoreLabel('host', selectOfCluster('lvs_cluster_weakness_info'))})`,
     `Not safe: {{ .Labels.rule }}${place}. `,
   )
-  const errors = list(`max by (error) ${select('lvs_cluster_error_info')}`, 'Error: {{ .Labels.error }}. ')
+  const errors = renderEach(
+    `max by (error) ${selectOfCluster('lvs_cluster_error_info')}`,
+    'Error: {{ .Labels.error }}. ',
+  )
   const verdict = (question: Question): string =>
-    list(
-      `max by (verdict) ${select('lvs_cluster_verdict_info', `, question="${question}"`)}`,
+    renderEach(
+      `max by (verdict) ${selectOfCluster('lvs_cluster_verdict_info', `, question="${question}"`)}`,
       '{{ .Labels.verdict }}. ',
     )
+  // The command is part of a template, so its own `{{` must be escaped.
   const advice = `To see what to do: ${status.replaceAll('{{', '{{ "{{" }}')}`
-  const [clients, redundancy] = [latest('clients_state'), latest('redundancy_state')]
+  const [clients, redundancy] = [highest('clients_state'), highest('redundancy_state')]
   // UNKNOWN has the highest number, but must not hide a fault that the other host sees.
-  const has = (name: string, states: string): string =>
-    `max(${select(`lvs_cluster_${name}_state`)} ${states})`
+  const filterState = (name: string, states: string): string =>
+    `max(${selectOfCluster(`lvs_cluster_${name}_state`)} ${states})`
   const lastRun = 'lvs_cluster_last_run_timestamp_seconds'
   // An outage hides a certificate, but must not end its alert.
   const lastKnown = (name: string): string =>
-    select(`lvs_certificate_${name}`).replace(/\w+\{.*?\}/g, `last_over_time($&[${savedDays}d])`)
+    selectOfCluster(`lvs_certificate_${name}`).replace(/\w+\{.*?\}/g, `last_over_time($&[${savedDays}d])`)
   const expiring = `${lastKnown('expiry_timestamp_seconds')}\nand ${lastKnown('state')} > 0`
   return [
     {
@@ -229,14 +235,14 @@ function listAlerts(cluster: string, status: string, unit: string, { oldest }: M
       question: 'clients',
       severity: 'critical',
       // One alert for each service, so that a second outage notifies again.
-      expr: `max by (service) (${restore('service', select('lvs_service_state'))} == 2)\nor on () ${has('clients', '== 2')}`,
+      expr: `max by (service) (${restoreLabel('service', selectOfCluster('lvs_service_state'))} == 2)\nor on () ${filterState('clients', '== 2')}`,
       summary: '{{ or $labels.service "a VIP" }} fails for all or many clients',
       description: causes + advice,
     },
     {
       alert: 'LvsClientsDegraded',
       question: 'clients',
-      expr: `${has('clients', '> 0 < 3')}\nunless on () ${firing('LvsClientsNotServed')}`,
+      expr: `${filterState('clients', '> 0 < 3')}\nunless on () ${firing('LvsClientsNotServed')}`,
       summary: 'some requests fail, may fail, or are slow',
       description: verdict('clients') + causes + advice,
     },
@@ -251,7 +257,7 @@ function listAlerts(cluster: string, status: string, unit: string, { oldest }: M
       alert: 'LvsReserveReduced',
       question: 'redundancy',
       // A fault no longer counts for redundancy once it affects clients, but it has not ended.
-      expr: `${has('redundancy', '== 1')}\nor (${clients} > 0 and on () ${firing('LvsReserveReduced')})`,
+      expr: `${filterState('redundancy', '== 1')}\nor (${clients} > 0 and on () ${firing('LvsReserveReduced')})`,
       summary: 'something is broken, or the next failover would not work',
       description: verdict('redundancy') + causes + risks + advice,
     },
@@ -265,7 +271,7 @@ function listAlerts(cluster: string, status: string, unit: string, { oldest }: M
     {
       alert: 'LvsCertificateExpires',
       question: 'redundancy',
-      expr: `floor((min by (service) (${restore('service', expiring)}) - time()) / 86400)`,
+      expr: `floor((min by (service) (${restoreLabel('service', expiring)}) - time()) / 86400)`,
       summary:
         'the certificate of {{ $labels.service }} {{ if lt $value 0.0 }}has expired{{ else if lt $value 2.0 }}expires within 2 days{{ else }}expires in {{ $value }} days{{ end }}',
       description: `Renew it, and reload the service. ${advice}`,
@@ -274,7 +280,7 @@ function listAlerts(cluster: string, status: string, unit: string, { oldest }: M
       alert: 'LvsMetricsStale',
       question: 'clients',
       severity: 'critical',
-      expr: `time() - max${select(lastRun)} > ${oldest}`,
+      expr: `time() - max${selectOfCluster(lastRun)} > ${oldest}`,
       wait: 0,
       summary: 'the last check was {{ $value | humanizeDuration }} ago, so an outage would not alarm',
       description: `Look at the timer on the monitoring host: systemctl status ${unit}.timer ${unit}.service`,
@@ -283,7 +289,7 @@ function listAlerts(cluster: string, status: string, unit: string, { oldest }: M
       alert: 'LvsMetricsMissing',
       question: 'clients',
       severity: 'critical',
-      expr: `absent${select(lastRun)}`,
+      expr: `absent${selectOfCluster(lastRun)}`,
       wait: oldest,
       summary: 'Prometheus gets no metrics, so an outage would not alarm',
       description: `Check that Prometheus scrapes node_exporter on the monitoring host, and that it reads the file of ${unit}.service.`,

@@ -34,10 +34,10 @@ const remoteChecks = [
 export function renderFiles(
   format: Exclude<Format, MetricsFormat>,
   plan: ClusterPlan,
-  written: Site,
+  givenSite: Site,
   checks: Checks,
 ): GeneratedFile[] {
-  const site: Site = addMailContacts(written)
+  const site: Site = addMailContacts(givenSite)
   const { cluster } = plan
   const all = [...checks.values()]
   const remote = all.filter(({ name }) => remoteChecks.includes(name))
@@ -51,10 +51,12 @@ export function renderFiles(
     }
     case 'icinga2': {
       const { icinga2 } = site
-      const directoryOf = (zone: string | undefined) => (zone === undefined ? '' : `zones.d/${zone}/`)
+      const directoryOf = (zoneText: string | undefined) =>
+        zoneText === undefined ? '' : `zones.d/${zoneText}/`
       const commands = `${directoryOf(icinga2?.['commands-zone'])}lvs-commands.conf`
       const text = renderIcingaCommands(remote, ownCommandName)
-      const zone = renderZone(site)
+      const zoneText = renderZone(site)
+      // With satellites, the contacts and notifications go into the zone of the masters (`parent`).
       // Each master needs them, because the masters share the work of notifying.
       const notifications =
         icinga2 === undefined
@@ -66,7 +68,7 @@ export function renderFiles(
           path: `${directoryOf(icinga2?.zone)}lvs-${cluster}.conf`,
           text: renderIcinga2(shareSnapshot(plan, site), site, checks),
         },
-        ...(zone === undefined ? [] : [{ path: `conf.d/lvs-${cluster}-zone.conf`, text: zone }]),
+        ...(zoneText === undefined ? [] : [{ path: `conf.d/lvs-${cluster}-zone.conf`, text: zoneText }]),
         ...(notifications === ''
           ? []
           : [
@@ -98,7 +100,7 @@ export function renderFiles(
   }
 }
 
-/** The checks that run on directors and real servers. */
+/** The checks that run on directors and real servers: those of the services with an NRPE `command`. */
 function runByAgents({ services }: ClusterPlan, checks: readonly Check[]): Check[] {
   const names = new Set(
     services.map(({ call, command }) => (command === undefined ? undefined : call?.check)),
@@ -112,6 +114,7 @@ type CheckPace = Site['check']
  * Lets all services that would query an agent share one snapshot, unless the site file turns `share` off.
  * The service Clients always takes a new one, so nothing delays its alarms. Cluster (`whole`) does too if it runs more often.
  * `questions` are Clients and Redundancy, each with its main service first.
+ * The main service of Redundancy only reuses snapshots if shorter intervals can make up for their age.
  */
 export function shareSnapshot(plan: ClusterPlan, { check, share, transport }: Site): ClusterPlan {
   const { whole, questions, services, configuration, failover, certificates } = plan
@@ -122,9 +125,9 @@ export function shareSnapshot(plan: ClusterPlan, { check, share, transport }: Si
   })
   const [clients] = questions[0]?.services ?? []
   if (!share || whole === undefined || clients === undefined) return plan
-  const period: number = Math.min(paceOf(clients).interval, check.interval)
+  const snapshotSeconds: number = Math.min(paceOf(clients).interval, check.interval)
   // The maximum age is a sixth above the period, because the next snapshot may begin a little late, and takes some seconds.
-  const seconds: number = Math.ceil((period * 7) / 6)
+  const seconds: number = Math.ceil((snapshotSeconds * 7) / 6)
   const reuseSnapshot = (service: ClusterService): ClusterService => ({
     ...service,
     shared: { seconds, isNew: false },
@@ -134,7 +137,7 @@ export function shareSnapshot(plan: ClusterPlan, { check, share, transport }: Si
     shared: { seconds, isNew: true },
   })
   const shareIfInTime = (service: ClusterService): ClusterService => {
-    const pace = service === clients ? undefined : adjustIntervalsForSharing(paceOf(service), period)
+    const pace = service === clients ? undefined : adjustIntervalsForSharing(paceOf(service), snapshotSeconds)
     return pace === undefined ? takeNewSnapshot(service) : { ...reuseSnapshot(service), ...pace }
   }
   // A service without a call tests the agent itself. With NRPE, it only asks for the version, and starts no check there.
@@ -142,7 +145,7 @@ export function shareSnapshot(plan: ClusterPlan, { check, share, transport }: Si
     command !== undefined || (call === undefined && transport === 'ssh')
   return {
     ...plan,
-    whole: period < paceOf(clients).interval ? takeNewSnapshot(whole) : reuseSnapshot(whole),
+    whole: snapshotSeconds < paceOf(clients).interval ? takeNewSnapshot(whole) : reuseSnapshot(whole),
     configuration: configuration && reuseSnapshot(configuration),
     failover: failover && reuseSnapshot(failover),
     certificates: certificates && { ...certificates, ...reuseSnapshot(certificates) },
@@ -157,15 +160,18 @@ export function shareSnapshot(plan: ClusterPlan, { check, share, transport }: Si
 /**
  * Returns the intervals with which a service that reads shared snapshots alarms no later than with its own.
  * It runs more often, and its shorter retries make up for the age of a snapshot.
- * Returns undefined if the retry interval would fall below half.
+ * Returns undefined if its interval is shorter than `period`, or if the retry interval would fall below half.
  * @param period seconds between two snapshots
  */
 function adjustIntervalsForSharing(
   { interval, retry, attempts }: CheckPace,
   period: number,
 ): Partial<CheckPace> | undefined {
-  const spare: number = interval - period
-  const often: number = Math.max(spare, Math.min(retry, interval))
-  const shorter: number = often === spare ? retry : Math.floor(retry - (often - spare) / (attempts - 1))
-  return spare >= 0 && shorter >= retry / 2 ? { interval: often, retry: shorter } : undefined
+  // A snapshot may be `period` old, so a longer interval delays the alarm. But no service runs more often than it retries.
+  const maxInterval: number = interval - period
+  const newInterval: number = Math.max(maxInterval, Math.min(retry, interval))
+  // The delay that a longer interval adds is spread over the retries.
+  const newRetry: number =
+    newInterval === maxInterval ? retry : Math.floor(retry - (newInterval - maxInterval) / (attempts - 1))
+  return maxInterval >= 0 && newRetry >= retry / 2 ? { interval: newInterval, retry: newRetry } : undefined
 }
