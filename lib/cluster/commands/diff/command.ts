@@ -53,7 +53,7 @@ export async function runDiff(
  * @throws UserError
  */
 async function listDiffs(values: DiffOptions, signal: AbortSignal, program: StatusContext): Promise<Diff[]> {
-  const { since, from, at, all } = values
+  const { since, from, at, all: showsAll } = values
   if (from.length > 2) throw new UserError('--from takes at most two files')
   if (from.length === 2 && since !== undefined) throw new UserError('use either --since or a second --from')
   const { options, names } = await separateNames(values, program)
@@ -69,29 +69,34 @@ async function listDiffs(values: DiffOptions, signal: AbortSignal, program: Stat
   const clusters: Cluster[] = await load(from.at(-1))
   if (signal.aborted) throw new UserError('lvs-checks diff was stopped before it finished')
   return clusters.flatMap(cluster => {
-    const named: string[] = names.flatMap(name => findHost(name, cluster) ?? [])
+    const namedHosts: string[] = names.flatMap(name => findHost(name, cluster) ?? [])
     const directors: string[] = namesOf(cluster.directors)
-    const usual: string[] = cluster.isOneHost
+    // Without names: all hosts for a comparison with the past, or else the directors. `isOneHost`: only one host was checked.
+    const defaultHosts: string[] = cluster.isOneHost
       ? [cluster.name]
       : (since ?? earlier)
         ? listHosts(cluster)
         : directors
-    const hosts: string[] = uniq(named.length > 0 ? named : usual)
+    const hosts: string[] = uniq(namedHosts.length > 0 ? namedHosts : defaultHosts)
     const diskDiffs: Diff[] = hosts.map(host => compareWithDisk(host, cluster))
     if (earlier !== undefined) {
-      const old: Cluster | undefined = findNamed(earlier, cluster.name)
-      if (old === undefined)
+      const earlierCluster: Cluster | undefined = findNamed(earlier, cluster.name)
+      if (earlierCluster === undefined)
         throw new UserError(`the first snapshot does not have the cluster ${quote(cluster.name)}`)
-      return [...hosts.map(host => compareWithSnapshot(host, old, cluster, all)), ...diskDiffs]
+      return [
+        ...hosts.map(host => compareWithSnapshot(host, earlierCluster, cluster, showsAll)),
+        ...diskDiffs,
+      ]
     }
     if (since !== undefined) {
       const time: number = since(cluster.ended)
       if (time > cluster.ended)
         throw new UserError(`--since: this time is after the snapshot of ${formatTime(cluster.ended)}`)
-      return [...hosts.map(host => compareWithTime(host, time, cluster, all)), ...diskDiffs]
+      return [...hosts.map(host => compareWithTime(host, time, cluster, showsAll)), ...diskDiffs]
     }
+    // Among several clusters, one with a single director is no error: it is only compared with its disk.
     if (hosts.length < 2 && clusters.length === 1) throw new UserError('name two hosts, or use --since TIME')
-    return [...compareHosts(hosts, cluster, all), ...diskDiffs]
+    return [...compareHosts(hosts, cluster, showsAll), ...diskDiffs]
   })
 }
 
@@ -107,9 +112,10 @@ async function separateNames(
   const { files = [], hosts = [] } = Object.groupBy(config, word =>
     /\.ya?ml$/.test(word) ? 'files' : 'hosts',
   )
-  const usual = await listSiteFiles(siteDirectory, probes)
+  const siteFiles = await listSiteFiles(siteDirectory, probes)
+  // An option names the cluster, or this host has site files. With --ssh, the names are directors despite these files.
   const isClusterKnown: boolean =
-    (site ?? files[0] ?? from[0] ?? at) !== undefined || (!ssh && usual.ok && usual.value.length > 0)
+    (site ?? files[0] ?? from[0] ?? at) !== undefined || (!ssh && siteFiles.ok && siteFiles.value.length > 0)
   const given = await expandWords({ ...values, config: isClusterKnown ? files : config }, probes)
   const options = {
     ...defaultClusterOptions(),
@@ -128,6 +134,7 @@ async function separateNames(
 function toClusters(found: TakenSnapshots | string, names: readonly string[]): Cluster[] {
   if (typeof found === 'string') throw new UserError(found)
   const all: Cluster[] = [found.snapshot, ...(found.others ?? [])].map(
+    // `found.clusters` are the models that the run has built already. A saved snapshot has none.
     (snapshot, at) => found.clusters?.[at] ?? makeCluster(snapshot),
   )
   if (all.some(({ isOneHost, settings }) => isOneHost && settings.listHosts().length === 0))
@@ -135,6 +142,7 @@ function toClusters(found: TakenSnapshots | string, names: readonly string[]): C
       fix('Use --site FILE, or name the directors', 'lvs-checks diff lvs1 lvs2 --ssh'),
     ])
   const chosen: Cluster[] = all.filter(cluster => names.every(name => findHost(name, cluster)))
+  // `failure` says why a cluster was not checked. Its hosts may then be unknown, so it is reported before an unknown host.
   const failure = (chosen.length > 0 ? chosen : all).find(cluster => cluster.failure)?.failure
   if (failure !== undefined) throw new UserError(failure.text, failure.actions)
   if (chosen.length > 0) return chosen
@@ -163,15 +171,16 @@ function renderText(all: readonly Diff[]): Result {
     same =>
       `not compared on ${joinWords(hostsOf(same))}: ${formatSection(same[0].section)}: ${same[0].reason}`,
   )
+  // The summary names the compared sections of settings, such as the routes, and the hosts on which any section was compared.
   const compared = new Set(all.flatMap(diff => diff.compared))
   const hosts = new Set(
     all.flatMap(({ other = [], host, compared }) => (compared.length > 0 ? [other, host].flat() : [])),
   )
-  const sum: string = `${count(lines.length, 'difference')} found. Compared on ${joinWords([...hosts])}: ${[...compared].map(formatSection).join(', ')}`
+  const summary: string = `${count(lines.length, 'difference')} found. Compared on ${joinWords([...hosts])}: ${[...compared].map(formatSection).join(', ')}`
   return {
     exitCode: findExitCode(all),
     stdout: [...lines, ...gaps].map(each => `${clean(each)}\n`).join(''),
-    stderr: compared.size === 0 ? undefined : `${clean(sum)}\n`,
+    stderr: compared.size === 0 ? undefined : `${clean(summary)}\n`,
   }
 }
 
@@ -189,6 +198,7 @@ function listLines(same: NonEmpty<Diff>): string[] {
   )
   if (same[0].with === 'disk') return joined.map(each => describePending(each, ended))
   return joined.sort(orderBy(each => each.until ?? 0)).map(each => {
+    // The change has happened between the snapshots at `from` and `until`. With two --from files, both are undefined.
     const { from, until, hosts } = each
     const span: string = from && until ? ` ${describeSpan({ from, until }, ended)},` : ''
     return `changed${span} on ${joinWords(hosts, hosts.length)}: ${describeEdit(each, ended)}`

@@ -21,7 +21,7 @@ export interface Diff extends SettingsComparison {
   readonly differences: readonly (SectionDifference & Partial<SettingChange>)[]
 }
 
-/** Compares the first host with each other one. */
+/** Compares the first host with each other one. If an agent has sent no settings, the saved ones count, and a gap says so. */
 export function compareHosts(
   [other = '', ...hosts]: readonly string[],
   cluster: Cluster,
@@ -29,12 +29,12 @@ export function compareHosts(
 ): Diff[] {
   const { settings } = cluster
   return hosts.map(host => {
-    const silent = [other, host].flatMap(each => explainMissingSettings(each, cluster))
-    const isKnown: boolean = [other, host].every(each => settings.of(each).sections.length > 0)
-    const found: SettingsComparison = isKnown
+    const missingGaps = [other, host].flatMap(each => explainMissingSettings(each, cluster))
+    const haveSettings: boolean = [other, host].every(each => settings.of(each).sections.length > 0)
+    const found: SettingsComparison = haveSettings
       ? settings[showsAll ? 'compareAll' : 'compare'](settings.of(other), settings.of(host))
       : nothing
-    return { ...found, cluster, with: 'host', host, other, gaps: [...silent, ...found.gaps] }
+    return { ...found, cluster, with: 'host', host, other, gaps: [...missingGaps, ...found.gaps] }
   })
 }
 
@@ -46,40 +46,42 @@ const nothing: SettingsComparison = { differences: [], compared: [], gaps: [] }
  */
 export function compareWithTime(host: string, time: number, cluster: Cluster, showsAll: boolean): Diff {
   const { settings, ended } = cluster
-  const { since = ended, changes = [], all = [] } = settings.readJournal(host) ?? {}
+  const { since = ended, changes = [], all: allChanges = [] } = settings.readJournal(host) ?? {}
   const isNew = ({ until }: SettingChange): boolean => until > time
+  // The sections that cannot be compared with that time: they have a `gap` with the reason, or were first seen later.
   const uncovered = settings.listUncovered(host, time)
   const compared: string[] = settings
     .of(host)
     .sections.flatMap(section => (uncovered.includes(section) ? [] : section.name))
-  const gaps = uncovered.map(({ name, gap = 'only later snapshots have seen that' }) => ({
+  const sectionGaps = uncovered.map(({ name, gap = 'only later snapshots have seen that' }) => ({
     host,
     section: name,
     reason: gap,
   }))
-  const silent: SettingsComparison['gaps'] = explainMissingSettings(host, cluster)
-  const early = {
+  const missingGaps: SettingsComparison['gaps'] = explainMissingSettings(host, cluster)
+  const earlyGap = {
     host,
     section: `changes before ${formatTime(since, ended)}`,
     reason: 'the monitoring host has no record of them',
   }
   return {
     ...{ cluster, with: 'past', host, compared },
-    differences: showsAll ? all.filter(isNew) : sumChanges(changes.filter(isNew)),
-    gaps: [...silent, ...(since > time && silent.length === 0 ? [early] : []), ...gaps],
+    differences: showsAll ? allChanges.filter(isNew) : sumChanges(changes.filter(isNew)),
+    gaps: [...missingGaps, ...(since > time && missingGaps.length === 0 ? [earlyGap] : []), ...sectionGaps],
   }
 }
 
+/** Compares a host in two snapshots. If either lacks its settings, the result only has one gap. */
 export function compareWithSnapshot(
   host: string,
   earlier: Cluster,
   cluster: Cluster,
   showsAll: boolean,
 ): Diff {
-  const silent = [earlier, cluster].flatMap(cluster => explainMissingSettings(host, cluster)).slice(0, 1)
+  const missingGaps = [earlier, cluster].flatMap(cluster => explainMissingSettings(host, cluster)).slice(0, 1)
   const found =
-    silent.length > 0
-      ? { ...nothing, gaps: silent }
+    missingGaps.length > 0
+      ? { ...nothing, gaps: missingGaps }
       : cluster.settings[showsAll ? 'compareAll' : 'compare'](
           earlier.settings.of(host),
           cluster.settings.of(host),
@@ -87,6 +89,7 @@ export function compareWithSnapshot(
   return { ...found, cluster, with: 'past', host }
 }
 
+/** Lists the changes that wait for a reload: where the settings that the host uses differ from those on its disk or in DNS. */
 export function compareWithDisk(host: string, cluster: Cluster): Diff {
   return { ...cluster.settings.comparePending(host), cluster, with: 'disk', host }
 }
@@ -97,6 +100,7 @@ function explainMissingSettings(
   { settings, directors, realServers, ended }: Cluster,
 ): SettingsComparison['gaps'] {
   if (settings.hasSent(host)) return []
+  // `answers` is undefined if no agent was asked. `seen` is the time of the saved settings, if there are any.
   const answers = findNamed([...directors, ...realServers], host)?.agent.or(undefined)
   const seen: number | undefined = settings.of(host).sections[0]?.seen
   const reason: string = answers

@@ -35,18 +35,21 @@ export const labels = {
 /** A page does not have the expected form. The message names the page and the line. */
 export class PageError extends Error {}
 
-/** Returns the remedy of a rule for one check. */
+/** Returns the remedy of the rule `id` for one check. It follows one `sameAs` to another check. Throws `PageError`. */
 export function parseRemedy(id: string, page: string, check: string): Remedy {
   const sections: Map<string, RemedySection> = parseSections(id, page)
-  const own: RemedySection | undefined = sections.get(check)
-  const name: string = own !== undefined && 'sameAs' in own ? own.sameAs : check
+  const ofCheck: RemedySection | undefined = sections.get(check)
+  const name: string = ofCheck !== undefined && 'sameAs' in ofCheck ? ofCheck.sameAs : check
   const section: RemedySection | undefined = sections.get(name)
   if (section === undefined || 'sameAs' in section)
     throw new PageError(`docs/rules/${id}.md: missing a remedy below "## ${name}"`)
   return section
 }
 
-/** Returns the sections of the page of a rule, by the name of their check. */
+/**
+ * Returns the sections of the page of a rule, by the name of their check. Each begins with `## CHECK`.
+ * The footer of the page and the links to the options of the checks are skipped.
+ */
 export function parseSections(id: string, page: string): Map<string, RemedySection> {
   const [body = ''] = page.split(/^---\n+Run the commands /m)
   const sections = new Map<string, RemedySection>()
@@ -62,6 +65,11 @@ export function parseSections(id: string, page: string): Map<string, RemedySecti
   return sections
 }
 
+/**
+ * Parses the non-empty lines of a section. They have these parts in this order: `means`, `confirm` with bullets, `fix` with
+ * numbers, and optionally a bold sentence (`never`) and `limits` with bullets. Or they only have the line `sameAs`.
+ * @param place begins each error message
+ */
 function parseSection(all: readonly string[], place: string): RemedySection {
   // The lines before the first label come from rules.ts.
   const start: number = all.findIndex(line => line.startsWith(labels.means) || line.startsWith(labels.sameAs))
@@ -99,7 +107,7 @@ function parseSection(all: readonly string[], place: string): RemedySection {
   return lines.length === 0 ? section : fail('the end of the remedy')
 }
 
-/** Parses a step without its bullet. */
+/** Parses a step without its bullet: "`COMMAND`: TEXT <!-- shared: NAME -->". The command and the name are optional. */
 export function parseStep(line: string): RemedyStep {
   const [, run, text = '', shared] = /^(?:`([^`]+)`: )?(.*?) ?(?:<!-- shared: (\S+) -->)?$/.exec(line) ?? []
   return { run, text: unescapeText(text), shared }

@@ -42,7 +42,11 @@ export interface CommandContext extends StatusContext {
 
 const clearScreen = '\x1b[H\x1b[2J'
 
-/** `lvs-checks status`: what is wrong with this host, this cluster, or all clusters of this monitoring host. */
+/**
+ * `lvs-checks status`: what is wrong with this host, this cluster, or all clusters of this monitoring host.
+ * Each run takes or loads the snapshots, writes --save, judges them, writes --html, and renders the output.
+ * Without --every, it returns the result of one run. With it, it prints each result itself until `signal` aborts.
+ */
 export async function runStatus(
   words: readonly string[],
   signal: AbortSignal,
@@ -66,9 +70,10 @@ export async function runStatus(
       error => refuse(formatRefusal(error)),
     )
   }
+  // Repeated runs record their snapshots in the history. A timer repeats the output for Prometheus.
   const isRepeated = values.every !== undefined || values.output === 'prometheus'
   const recording = isRepeated ? { interval: values.every } : undefined
-  // A saved snapshot may become a page later.
+  // A run for a page also collects the logs and the predictions. A saved snapshot may become a page later.
   const isForPage = (values.html ?? values.save) !== undefined
   const renderNextPage = startPages(values)
   for (let isFirst = true; ; isFirst = false) {
@@ -77,9 +82,11 @@ export async function runStatus(
     if (signal.aborted) break
     if (typeof found === 'string') return refuse(found)
     const taken = { ...found, since: values.since ?? found.since }
-    const { saved, failure } = values.save === undefined ? { saved: taken } : await save(values.save, taken)
-    const answer = makeStatusResult(
-      // `--certificates ignore` shows the status as if no certificate were about to expire.
+    const { saved, failure: saveError } =
+      values.save === undefined ? { saved: taken } : await save(values.save, taken)
+    const status = makeStatusResult(
+      // `--certificates ignore` shows the status as if no certificate were about to expire. The models in `clusters` still
+      // know of them, so they are built again.
       values.certificates === undefined
         ? saved
         : {
@@ -89,28 +96,31 @@ export async function runStatus(
             clusters: undefined,
           },
     )
-    const failed = (values.html && replaceFile(values.html, renderNextPage(answer, saved.since))) ?? failure
+    const writeError =
+      (values.html && replaceFile(values.html, renderNextPage(status, saved.since))) ?? saveError
     const result = addFailure(
+      // With --from or --at, this adds the time of the snapshot.
       mentionMoment(
-        makeResult(answer.worst.state, render(answer, values, program)),
+        makeResult(status.worst.state, render(status, values, program)),
         saved,
         { ...values, colour: program.colour },
         began,
       ),
-      failed,
+      writeError,
       values,
     )
     // With --every, only a failed write of the first run ends the loop: a disk that is full for a moment must not stop it.
-    if (values.every === undefined || (failed !== undefined && isFirst))
+    if (values.every === undefined || (writeError !== undefined && isFirst))
       return values.from === undefined ? adviseSudo(result, program.probes) : result
     const error = await print(process.stdout, (program.colour ? clearScreen : '') + result.stdout)
     if (error) {
+      // A reader that has ended, such as head, needs no message.
       const stderr = codeOf(error) === 'EPIPE' ? undefined : describeUnwritten(programService, error)
       return { exitCode: afterFailedWrite(result.exitCode), stdout: '', stderr }
     }
     if (result.stderr !== undefined) await print(process.stderr, result.stderr)
-    const left = Math.max(0, values.every * 1000 - (Date.now() - began))
-    await sleep(left, undefined, { signal }).catch(() => undefined)
+    const pauseMs = Math.max(0, values.every * 1000 - (Date.now() - began))
+    await sleep(pauseMs, undefined, { signal }).catch(() => undefined)
     if (signal.aborted) break
   }
   return values.every === undefined
@@ -135,6 +145,7 @@ async function findSnapshots(
   )
 }
 
+/** Returns an error message if the options do not fit together, or if no check has a rule that --state names. */
 function validateOptions(values: StatusOptions): string | undefined {
   const unknownRule = values.state.find(({ rule }) =>
     Object.keys(tables).every(check => !findRule(check, rule)),
@@ -142,9 +153,10 @@ function validateOptions(values: StatusOptions): string | undefined {
   if (unknownRule !== undefined) return `--state: unknown rule ${quote(unknownRule.rule)}`
   if (values['html-details'] && values.html === undefined) return '--html-details requires --html'
   if (values.at !== undefined && values.every !== undefined) return 'use only one of --at and --every'
-  const conflict = (['at', 'from', 'every', 'history'] as const).find(name => values[name])
-  const change = (['forget-sources', 'confirm-repair'] as const).find(name => values[name])
-  if (change && conflict) return `use only one of --${change} and --${conflict}`
+  // The two options that change the saved state need a single live run.
+  const replayOption = (['at', 'from', 'every', 'history'] as const).find(name => values[name])
+  const changingOption = (['forget-sources', 'confirm-repair'] as const).find(name => values[name])
+  if (changingOption && replayOption) return `use only one of --${changingOption} and --${replayOption}`
   if (!values.history) return undefined
   if (values.output === 'prometheus') return '--history has no metrics: use --output text or json'
   const other = (
@@ -199,12 +211,16 @@ function startPages({
     runs = addRuns(runs, boards)
     return renderPage(
       boards,
+      // The page marks itself as out of date after two missed runs.
       every === undefined ? undefined : { every, staleAfter: 2 * (every + timeout), runs },
     )
   }
 }
 
-/** Replaces a file atomically, so that nobody reads half of it. Returns an error message on failure. */
+/**
+ * Replaces a file atomically, so that nobody reads half of it. Returns an error message on failure.
+ * A `private` file gets the mode 0600. Any other keeps its mode, as far as the umask allows.
+ */
 function replaceFile(path: string, text: string, access?: 'private'): string | undefined {
   const temporary = `${path}.${process.pid}.new`
   try {

@@ -43,6 +43,7 @@ export async function loadSnapshots(
   if (at === undefined) return undefined
   if (options.call.length > 0) throw new UserError('--at asks no host: remove --call')
   const { loadSnapshotsAt } = await import('./history/at.ts')
+  // loadSnapshotsAt() has applied --cluster already.
   return chooseSnapshots(await loadSnapshotsAt(at, options, program, now), { ...options, cluster: undefined })
 }
 
@@ -61,6 +62,7 @@ async function readSnapshots(path: string, options: ClusterOptions, probes: Prob
   return read.value
 }
 
+/** Keeps the snapshots of --cluster, or all, and applies the options to them. `others` stays undefined for a single cluster. */
 function chooseSnapshots(saved: SavedSnapshot, options: ClusterOptions): SavedSnapshot {
   const all = [saved.snapshot, ...(saved.others ?? [])]
   const chosen = all.filter(({ layout }) => layout.name === (options.cluster ?? layout.name))
@@ -89,6 +91,7 @@ export function mentionMoment(
   if (at === undefined)
     return { ...result, stderr: from !== undefined && colour ? write(formatTime(snapshot.ended)) : undefined }
   if (output !== 'text') return result
+  // `span` is the minute or second of --at. The time of the snapshot is only named for one cluster that was checked.
   const span = at(now)
   const source =
     others || snapshot.problem ? '' : `, from the snapshot of ${formatTime(snapshot.ended, span.from)}`
@@ -104,21 +107,24 @@ function addOptions(
   { planned, preference, 'leader-script': scripts, state }: ClusterOptions,
 ): Snapshot {
   if (planned.length + preference.length + scripts.length + state.length === 0) return snapshot
-  const found = findPlannedHosts(
+  const plannedHosts = findPlannedHosts(
     { planned: [], downtimes: [...(snapshot.planned ?? []), ...planned] },
     snapshot,
   )
   const leaderScripts = [...(snapshot.leaderScripts ?? []), ...scripts]
   return {
     ...snapshot,
-    ...found,
+    ...plannedHosts,
     leaderScripts,
     states: [...(snapshot.states ?? []), ...state],
     preferences: [...(snapshot.preferences ?? []), ...preference],
   }
 }
 
-/** Returns an error message about the first host of --planned that none of these snapshots has. */
+/**
+ * Returns an error message about the first host of --planned that none of these snapshots has.
+ * A snapshot with a `problem` has checked nothing, so it may have any host.
+ */
 export function describeUnknownPlannedHost(
   { planned }: ClusterOptions,
   snapshots: readonly Snapshot[],

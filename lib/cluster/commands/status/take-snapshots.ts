@@ -41,18 +41,24 @@ export async function takeSnapshots(
   context: StatusContext,
 ): Promise<TakenSnapshots | string> {
   const isNamed = namesCluster(options) || options.call.length > 0
-  const found = isNamed ? undefined : await listSiteFiles(context.siteDirectory, context.probes)
-  if (found === undefined || (found.ok && found.value.length === 0))
+  const siteFiles = isNamed ? undefined : await listSiteFiles(context.siteDirectory, context.probes)
+  if (siteFiles === undefined || (siteFiles.ok && siteFiles.value.length === 0))
     return takeSingleSnapshot(options, [], signal, context)
   // These options have no meaning for a single host.
   const isForSites = options.ssh || options.cluster !== undefined
   if (!isForSites && (await hasOwnChecks(options, signal, context)))
-    return takeSingleSnapshot(options, found.ok ? [mentionSiteFiles(found.value)] : [], signal, context)
-  if (!found.ok) return { snapshot: describeUnreadable(found), others: [] }
+    return takeSingleSnapshot(
+      options,
+      siteFiles.ok ? [mentionSiteFiles(siteFiles.value)] : [],
+      signal,
+      context,
+    )
+  // An empty `others` marks the result as that of a monitoring host. For a single cluster or host, it is undefined.
+  if (!siteFiles.ok) return { snapshot: describeUnreadable(siteFiles), others: [] }
   const paths =
     options.cluster === undefined
-      ? found.value
-      : await chooseSiteFiles(options.cluster, found.value, context.probes)
+      ? siteFiles.value
+      : await chooseSiteFiles(options.cluster, siteFiles.value, context.probes)
   return typeof paths === 'string' ? paths : takeSiteSnapshots(paths, options, signal, context)
 }
 
@@ -68,6 +74,7 @@ async function takeSingleSnapshot(
   return { snapshot, remarks, clusters: [cluster] }
 }
 
+/** Takes the snapshots of all these site files at the same time. Returns an error message if the options are wrong. */
 async function takeSiteSnapshots(
   paths: readonly string[],
   options: ClusterOptions,
@@ -97,14 +104,17 @@ function nameClusters(all: readonly TakenSnapshot[], paths: readonly string[]): 
   )
   return all.map((taken, at) => {
     const { snapshot } = taken
-    const usual = names[at] ?? ''
-    const name = names.indexOf(usual) === names.lastIndexOf(usual) ? usual : basename(paths[at] ?? '')
+    const preferred = names[at] ?? ''
+    const name =
+      names.indexOf(preferred) === names.lastIndexOf(preferred) ? preferred : basename(paths[at] ?? '')
+    // A renamed snapshot loses its model (`cluster`), which has the old name.
     return name === snapshot.layout.name
       ? taken
       : { snapshot: { ...snapshot, layout: { ...snapshot.layout, name } } }
   })
 }
 
+/** True if this host is a director or a real server, so that some checks apply to it. */
 async function hasOwnChecks(
   { timeout }: ClusterOptions,
   signal: AbortSignal,
@@ -137,6 +147,7 @@ async function gather(
   const { recordSnapshot } = await import('#save/history.ts')
   const pause = recording.interval ?? (await findTimerInterval(options, probes))
   const { watchStateDirectory } = await import('#collect/watch-state-directory.ts')
+  // `false`: a state directory that cannot be written only adds a note to the snapshot, and no alarm.
   return watchStateDirectory(probes, false, async watched => {
     await recordSnapshot(taken, options, watched, {
       recorder: 'status',
@@ -146,17 +157,20 @@ async function gather(
   })
 }
 
-/** Returns the seconds between two runs of the timer for the metrics. */
+/**
+ * Returns the seconds that may pass between two runs of the timer for the metrics: the interval of the site file, at least 60.
+ */
 async function findTimerInterval({ site }: ClusterOptions, probes: Probes): Promise<number> {
-  const usual = 60
-  if (site === undefined) return usual
+  const defaultSeconds = 60
+  if (site === undefined) return defaultSeconds
   const { readSiteFile } = await import('#load/file/read-cluster.ts')
   return readSiteFile(site, probes).then(
-    ({ check }) => Math.max(usual, check.interval),
-    () => usual,
+    ({ check }) => Math.max(defaultSeconds, check.interval),
+    () => defaultSeconds,
   )
 }
 
+/** Takes one snapshot. If the checks overrun the timeout, it returns a failed snapshot that says so. */
 async function gatherInTime(
   options: ClusterOptions,
   signal: AbortSignal,

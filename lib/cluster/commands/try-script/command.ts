@@ -38,7 +38,7 @@ import { type CheckingScript, listScripts } from './scripts.ts'
 type Options = OptionValues<typeof tryScriptOptions>
 
 /** The timeout for everything except the script, which has its own. */
-const seconds = 30
+const timeoutSeconds = 30
 
 /**
  * `lvs-checks try-script`: runs a vrrp_script or a MISC_CHECK once, as keepalived does. Without a name, it lists them.
@@ -54,11 +54,15 @@ export async function runTryScript(
   if (!parsed.ok) return renderRefusal({ text: parsed.problem })
   if (parsed.values.script !== undefined && !runsAsRoot())
     return renderRefusal({ text: 'only root can run a script as keepalived does', hint: [fix('Use sudo')] })
-  using deadline = startDeadline(seconds, signal)
+  using deadline = startDeadline(timeoutSeconds, signal)
   const result = await tryScript(parsed.values, signal, probes, deadline)
   return result.ok ? result.value : renderRefusal(result)
 }
 
+/**
+ * Lists the scripts, or runs the named one. The steps: read keepalived.conf, find what the script inherits from keepalived,
+ * work out how keepalived would start it, refuse it if it may stop keepalived, run it, and render the result.
+ */
 async function tryScript(
   options: Options,
   signal: AbortSignal,
@@ -91,14 +95,16 @@ async function tryScript(
       ...launch,
       text: `${script.name} was not run, because keepalived would not run it: ${launch.text}`,
     }
+  // Returns the start of a text file. It is empty for a binary or unreadable file.
   const readText = async (path: string): Promise<string> => {
     const start = await probes.readFileStart(path, textLimit)
     return start.ok && !start.value.includes(0) ? start.value.toString('latin1') : ''
   }
   const { path } = launch.value
-  const rest: readonly string[] = script.words.slice(1)
+  const scriptArguments: readonly string[] = script.words.slice(1)
   const pitfalls = await findPitfalls(
-    launch.value.usesShell ? script : { ...script, words: [path, ...rest] },
+    // Without a shell, the pitfalls are those of the program that the search in keepalived's PATH has found.
+    launch.value.usesShell ? script : { ...script, words: [path, ...scriptArguments] },
     version,
     probes,
     readText,
@@ -106,13 +112,16 @@ async function tryScript(
   )
   // An argument may be a script for an interpreter, or its commands.
   const texts: string[] = await Promise.all(
-    [path, ...rest.filter(word => word.startsWith('/')).slice(0, 5)].map(readText),
+    [path, ...scriptArguments.filter(word => word.startsWith('/')).slice(0, 5)].map(readText),
   )
-  const source: string = [...texts, ...rest.filter((_, at) => rest[at - 1] === '-c')].join('\n')
-  const stops: boolean =
+  const source: string = [
+    ...texts,
+    ...scriptArguments.filter((_, at) => scriptArguments[at - 1] === '-c'),
+  ].join('\n')
+  const mayStop: boolean =
     pitfalls.some(({ rule }) => rule === 'script-stops-keepalived') ||
     mayStopKeepalived(launch.value.argv, source)
-  if (stops && !options['may-stop-keepalived'])
+  if (mayStop && !options['may-stop-keepalived'])
     return failure(
       'denied',
       `${script.name} was not run, because it may stop keepalived, which moves the VIPs`,
@@ -149,13 +158,16 @@ async function findImitableKeepalived(
     )
   // Any user can start a process with this name, and choose its environment.
   if (running === undefined || !(await isStartedByRoot(running.parent.pid, probes))) return success(undefined)
+  // `network` compares its namespace with that of this command. An unknown one counts as the same.
   if (running.network !== 'other') return success(running)
   return failure('denied', 'cannot imitate keepalived: it has its own network namespace', [
     fix(`Write this before the command: nsenter -t ${processOf(running, role).pid} -n`),
   ])
 }
 
-const daemon = /keepalived(?:\.service|\.pid)?(?![\w/.-])/
+/** Matches keepalived, its unit or its pid file, but not a longer path or name such as /etc/keepalived/check. */
+const namesKeepalived = /keepalived(?:\.service|\.pid)?(?![\w/.-])/
+/** Matches a word that ends a process. `kill -0` only tests whether it runs. */
 const stopCommand = /(?<![\w-])(?:stop|restart|p?kill(?:all)?(?! -0))(?![\w.-])/
 
 /**
@@ -167,9 +179,12 @@ export function mayStopKeepalived(argv: readonly string[], source: string): bool
   // With a number or without an argument, killall5 sends a signal to all processes.
   if (/^\S*\/killall5(?: -?[\do]|$)/.test(call)) return true
   const lines: string[] = [call, ...source.split('\n')].filter(line => !/^\s*#/.test(line))
-  const isInVariable: boolean = lines.some(line => /^\s*(?:local )?\w+=/.test(line) && daemon.test(line))
+  // After a line such as `unit=keepalived`, a stop command with any variable counts.
+  const isInVariable: boolean = lines.some(
+    line => /^\s*(?:local )?\w+=/.test(line) && namesKeepalived.test(line),
+  )
   return lines.some(
-    line => stopCommand.test(line) && (daemon.test(line) || (isInVariable && line.includes('$'))),
+    line => stopCommand.test(line) && (namesKeepalived.test(line) || (isInVariable && line.includes('$'))),
   )
 }
 
@@ -249,7 +264,7 @@ function renderRun(
   ])
 }
 
-/** Describes what the result does: to the real server of a MISC_CHECK, or to the instances that track a vrrp_script. */
+/** Describes what the result does: to the real server of a MISC_CHECK, or to the instances that track a vrrp_script (`users`). */
 function describeEffects(
   { users, isDynamic }: CheckingScript,
   isGood: boolean,
@@ -262,6 +277,7 @@ function describeEffects(
       : []
   }
   if (users.length === 0) return ['No instance tracks this script, so its result has no effect.']
+  // A failure affects the usual trackers, and a success those with `reverse`. Either sign of a weight then costs that priority.
   const effects = Map.groupBy(
     users.filter(({ isReversed = false }) => isGood === isReversed),
     ({ weight }) => Math.abs(weight),
@@ -281,6 +297,7 @@ function describeEffects(
 /** Lists the lines of the output. A script may repeat its arguments, so it hides those that look like a secret. */
 function listOutput({ output }: ScriptRun, [, ...argv]: readonly string[]): string[] {
   const words: string[] = argv.flatMap(word => word.split(/\s+/))
+  // Also secret: `-pPASSWORD` unless it is a port, `user:password`, and the word after -p, -a, or one like --token.
   const secrets: string[] = words.filter(
     (word, at) =>
       mayHoldSecret(word) ||
@@ -294,7 +311,7 @@ function listOutput({ output }: ScriptRun, [, ...argv]: readonly string[]): stri
 }
 
 /** Matches the environment variables that programs read without a script naming them. */
-const implicit =
+const implicitVariable =
   /^(?:HOME|KUBECONFIG|(?:https?|all|no)_proxy|(?:PG|MYSQL_|REDISCLI_|AWS_|ETCDCTL_|VAULT_|DOCKER_)\w+|\w+_HOME|(?:PYTHON|LD_LIBRARY_)PATH)$/i
 
 /**
@@ -305,7 +322,7 @@ function listDifferences(
   launch: ScriptLaunch,
   source: string,
   hasFailed: boolean,
-  shell: NodeJS.ProcessEnv,
+  callerVariables: NodeJS.ProcessEnv,
 ): string[] {
   const { user, environment, folder, umask } = launch
   const code: string = source.replace(/^[ \t]*#.*/gm, '')
@@ -313,24 +330,31 @@ function listDifferences(
   const used: string[] = namesIn(/(?<=\$\{?)[A-Za-z_]\w*/g)
   // The variables that the script assigns, and those that a shell sets itself.
   const assigned: string[] = [...namesIn(/\b[A-Za-z_]\w{0,99}(?==)/g), 'PWD', 'SHLVL', '_']
-  const variables: string[] = Object.keys(shell).filter(
+  // The caller's variables that matter: those that the script uses, and after a failure those that its programs may read.
+  const variables: string[] = Object.keys(callerVariables).filter(
     name =>
       name !== 'PATH' &&
       !assigned.includes(name) &&
-      (used.includes(name) || (hasFailed && implicit.test(name))),
+      (used.includes(name) || (hasFailed && implicitVariable.test(name))),
   )
   const unset: string[] = variables.filter(name => environment[name] === undefined)
-  const changed: string[] = variables.filter(name => ![undefined, shell[name]].includes(environment[name]))
-  const own = { environment: shell, folder: '/' }
+  const changed: string[] = variables.filter(
+    name => ![undefined, callerVariables[name]].includes(environment[name]),
+  )
+  const callerShell = { environment: callerVariables, folder: '/' }
+  // The words in the position of a command: at the start of a line, or after an operator or a keyword of the shell.
   const programs: string[] = namesIn(
     /(?<=(?:^|[;|&(`!]|\b(?:if|then|else|do|exec|env) )[ \t]{0,40})[a-z][\w.-]*(?![\w=./-])/gm,
   )
-  const lost: string[] = assigned.includes('PATH')
+  const programsNotInPath: string[] = assigned.includes('PATH')
     ? []
-    : programs.filter(name => searchPath(name, own) !== undefined && searchPath(name, launch) === undefined)
+    : programs.filter(
+        name => searchPath(name, callerShell) !== undefined && searchPath(name, launch) === undefined,
+      )
   return [
     hasFailed && user.uid !== 0 && `It runs as ${user.name}, without the further groups of this user.`,
-    lost.length > 0 && `Its PATH lacks ${joinWords(lost)}: ${environment.PATH ?? 'PATH is not set'}`,
+    programsNotInPath.length > 0 &&
+      `Its PATH lacks ${joinWords(programsNotInPath)}: ${environment.PATH ?? 'PATH is not set'}`,
     unset.length > 0 && `${withVerb(unset)} not set.`,
     changed.length > 0 && `${withVerb(changed, 'has another value', 'have other values')}.`,
     /(?:^|[\s"'=<>])\.\.?\/|\$PWD/.test(code) && `Relative paths begin in ${folder}.`,

@@ -24,11 +24,13 @@ export interface ScriptEnvironment {
   readonly limits: readonly string[]
 }
 
+/** The umask of keepalived unless its configuration sets one. */
 const defaultUmask = 0o177
 const fileLimit = 1_048_576
 
 /**
  * Returns what a script inherits. `role` chooses the child process of keepalived that starts it.
+ * `running` is undefined if keepalived does not run.
  * From keepalived 2.4.0 on, a script does not get IFS, LD_PRELOAD and LD_LIBRARY_PATH.
  */
 export async function readInherited(
@@ -60,6 +62,7 @@ async function readFromUnit(probes: Probes): Promise<Outcome<ScriptEnvironment>>
   })
 }
 
+/** Reads the environment from /proc. It also compares keepalived with this process, to list the restrictions that a run lacks. */
 async function readFromProcess(
   running: Keepalived,
   role: ChildRole,
@@ -68,7 +71,7 @@ async function readFromProcess(
   const { pid } = processOf(running, role)
   const variables = await readTextFile(`/proc/${pid}/environ`, fileLimit, probes)
   if (!variables.ok) return variables
-  const readBoth = (file: string): Promise<string[]> =>
+  const readItsAndOwn = (file: string): Promise<string[]> =>
     Promise.all(
       [pid, 'self'].map(async each => {
         const text = await readTextFile(`/proc/${each}/${file}`, fileLimit, probes)
@@ -76,10 +79,11 @@ async function readFromProcess(
       }),
     )
   const [[status = '', ownStatus = ''], [label = '', ownLabel]] = await Promise.all([
-    readBoth('status'),
-    readBoth('attr/current'),
+    readItsAndOwn('status'),
+    readItsAndOwn('attr/current'),
   ])
   const sandboxOf = (text: string): string => `${text.match(/^(?:CapBnd|NoNewPrivs|Seccomp):.*/gm)}`
+  // `attr/current` has the label of SELinux or AppArmor. It is empty without them.
   const isConfined: boolean = label !== ownLabel && !/^$|unconfined/.test(label)
   const pairs = variables.value.split('\0').flatMap(part => {
     const at: number = part.indexOf('=')
@@ -91,6 +95,7 @@ async function readFromProcess(
     folder: readlinkSync(`/proc/${pid}/cwd`),
     umask: umask === undefined ? defaultUmask : Number.parseInt(umask, 8),
     limits: [
+      // `root` is only set if keepalived sees other files than this process.
       running.root !== undefined &&
         'keepalived sees other files, as with PrivateTmp or ProtectSystem in its unit.',
       sandboxOf(status) !== sandboxOf(ownStatus) &&

@@ -28,7 +28,11 @@ export interface ScriptLaunch extends ScriptEnvironment {
   readonly usesShell: boolean
 }
 
-/** Returns how keepalived would start the script. Fails if keepalived would not run it. */
+/**
+ * Returns how keepalived would start the script. Fails if keepalived would not run it.
+ * The steps: find the user, find the program, apply the security tests of keepalived, and test the permissions.
+ * changesOf() has the changes of behaviour that a version of keepalived includes.
+ */
 export async function planLaunch(
   script: Script,
   model: Model,
@@ -58,11 +62,12 @@ export async function planLaunch(
     return failure('denied', `${quote(written)} needs a full path, because its user is not root`, [
       fix(`Write ${path}`),
     ])
-  const alone: Model = { ...model, scripts: [{ ...script, words: [path, ...rest] }] }
-  const refusal = (await lintFiles(alone, 'host', probes, deadline)).find(diagnostic =>
+  const withOnlyThisScript: Model = { ...model, scripts: [{ ...script, words: [path, ...rest] }] }
+  const refusal = (await lintFiles(withOnlyThisScript, 'host', probes, deadline)).find(diagnostic =>
     isRefusal(diagnostic, user.value, path),
   )
   if (refusal !== undefined) {
+    // `script-interpreter`: the first line of the script names no usable interpreter.
     const effect: string =
       refusal.rule === 'script-interpreter' ? '. keepalived counts this as a success' : ''
     return failure('denied', formatPhrase(refusal.text) + effect, refusal.hint)
@@ -71,16 +76,19 @@ export async function planLaunch(
     return failure('denied', `the user ${user.value.name} may not run ${quote(path)}`, [
       inspect('Check the permissions', `namei -l ${quoteWord(path)}`),
     ])
-  const started: string = await findStartedPath(path, version, probes.describeFile)
+  const programName: string = await findStartedPath(path, version, probes.describeFile)
   const facts = await probes.describeFile(path)
-  if (facts.ok && lacksInterpreter(facts.value)) return viaShell(path, quoteWord(started))
-  const file: string = changesOf(version).has('keepsProgramName') ? realpathSync(path) : started
-  return success({ ...common, path, file, argv: [started, ...rest], usesShell: false })
+  // A text file without `#!` runs through the shell.
+  if (facts.ok && lacksInterpreter(facts.value)) return viaShell(path, quoteWord(programName))
+  // With `keepsProgramName`, a link keeps its name in argv[0], and only the file is its target. Before, both were resolved.
+  const file: string = changesOf(version).has('keepsProgramName') ? realpathSync(path) : programName
+  return success({ ...common, path, file, argv: [programName, ...rest], usesShell: false })
 }
 
 /**
  * True if this diagnostic keeps keepalived from running the script.
  * keepalived only tests the directories of a script that gets the rights of root.
+ * That is the case for the user or the group root, and for a file that is setuid or setgid root.
  */
 function isRefusal({ rule }: HostDiagnostic, { uid, gid }: User, path: string): boolean {
   if (rule !== 'script-insecure' && rule !== 'script-linked-folder')
@@ -108,7 +116,10 @@ export function searchPath(
     })
 }
 
-/** True if the user can enter each directory and execute the file. keepalived gives it no supplementary groups. */
+/**
+ * True if the user can enter each directory and execute the file. keepalived gives it no supplementary groups.
+ * This process, which is root, takes the ids of the user for the test. For root, any execute bit is enough.
+ */
 function mayRun({ uid, gid }: User, path: string): boolean {
   const groups: number[] = process.getgroups?.() ?? []
   try {
@@ -128,6 +139,7 @@ function mayRun({ uid, gid }: User, path: string): boolean {
   }
 }
 
+/** Finds the account of a script: its own, or else script_user, or else the default of keepalived. */
 async function findUser(
   script: Script,
   model: Model,
@@ -149,7 +161,8 @@ async function findUser(
   // Without a configured user and without enable_script_security, keepalived uses root if its default user is missing.
   const fallsBack: boolean = script.account === undefined && scriptUser === undefined && !scriptSecurity
   if (!user.ok) return user.kind === 'missing' && fallsBack ? success({ name: 'root', uid: 0, gid: 0 }) : user
-  const named = group === undefined ? undefined : await readEntry('group', group)
-  if (named?.ok === false) return named
-  return success({ name, uid: Number(user.value[2]), gid: Number(named?.value[2] ?? user.value[3]) })
+  const groupEntry = group === undefined ? undefined : await readEntry('group', group)
+  if (groupEntry?.ok === false) return groupEntry
+  // The fields are NAME:PASSWORD:UID:GID for a user, and NAME:PASSWORD:GID for a group.
+  return success({ name, uid: Number(user.value[2]), gid: Number(groupEntry?.value[2] ?? user.value[3]) })
 }

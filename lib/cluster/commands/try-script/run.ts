@@ -26,12 +26,13 @@ export interface ScriptRun {
   readonly output: BoundedBytes
 }
 
-const outputLimit = 8_192
+const maxOutputBytes = 8_192
 /** The milliseconds that keepalived waits between SIGTERM and SIGKILL. */
-const grace = 2_000
+const graceMs = 2_000
 
 /**
  * Runs a script once, with the timeout and the signals of keepalived.
+ * After `timeout` seconds its process group gets SIGTERM, and then SIGKILL. `stop` kills the group at once.
  * Like keepalived, it does not end the programs that a script has started in time, such as a restarted service.
  */
 export async function runOnce(
@@ -44,7 +45,7 @@ export async function runOnce(
   const pipe = await openPipe(launch.user, probes, deadline)
   if (!pipe.ok) return pipe
   const [reading, writing] = pipe.value
-  const output = new BoundedBytes(outputLimit)
+  const output = new BoundedBytes(maxOutputBytes)
   const reader = new Socket({ fd: reading, writable: false }).on('data', (part: Buffer) => output.add(part))
   const drained = once(reader, 'end').then(() => true)
   const timers: NodeJS.Timeout[] = []
@@ -58,12 +59,14 @@ export async function runOnce(
       signalGroup(child, 'SIGTERM')
     }
     const kill = (): void => signalGroup(child, 'SIGKILL')
-    timers.push(setTimeout(expire, timeout * 1000), setTimeout(kill, timeout * 1000 + grace))
+    timers.push(setTimeout(expire, timeout * 1000), setTimeout(kill, timeout * 1000 + graceMs))
     stop.addEventListener('abort', kill)
     const [exitCode, signal] = await once(child, 'exit')
     const seconds: number = (performance.now() - began) / 1000
     for (const timer of timers) clearTimeout(timer)
+    // The script has died of our SIGTERM, but its children may have ignored it.
     if (isLate && signal === 'SIGTERM') kill()
+    // If the output does not end soon after the script, a program in the background still has the pipe open.
     if (!(await Promise.race([drained, pause(300, false)]))) discardRest(reading)
     if (stop.aborted) return failure('timeout', 'the run was interrupted')
     return success({ exitCode: exitCode ?? undefined, signal: signal ?? undefined, seconds, isLate, output })
@@ -75,11 +78,15 @@ export async function runOnce(
   }
 }
 
+/**
+ * Starts the script in its own process group, and closes our copy of the descriptor `output`.
+ * spawn() has no option for the umask, so this process changes its own for a moment.
+ */
 function start(
   { file, argv: [argv0, ...rest], user, environment, folder, umask }: ScriptLaunch,
   output: number,
 ): ChildProcess {
-  const own: number = process.umask(umask)
+  const ownUmask: number = process.umask(umask)
   const { uid, gid } = user
   try {
     return startGuarded(
@@ -96,12 +103,15 @@ function start(
       'SIGKILL',
     )
   } finally {
-    process.umask(own)
+    process.umask(ownUmask)
     closeSync(output)
   }
 }
 
-/** Opens a FIFO for the output of the script. The pipes of Node.js are sockets, so `echo >/dev/stderr` would fail only here. */
+/**
+ * Opens a FIFO for the output of the script, and returns its descriptors for reading and for writing.
+ * The pipes of Node.js are sockets, with which `echo >/dev/stderr` would fail although it works under keepalived.
+ */
 async function openPipe(
   { uid, gid }: User,
   probes: Probes,

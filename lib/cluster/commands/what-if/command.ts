@@ -25,7 +25,10 @@ import { renderJson, renderJsonRefusal } from './output/json.ts'
 import { renderRefusal, renderText } from './output/text.ts'
 import { findVerdict } from './output/verdict.ts'
 
-/** `lvs-checks what-if`: will clients notice a failure, a stop, a reboot or a reload? */
+/**
+ * `lvs-checks what-if`: will clients notice a failure, a stop, a reboot or a reload?
+ * Without an option such as --fail or --stop, it predicts each single failure, in a table. `saved` is set with --from and --at.
+ */
 export async function runWhatIf(
   words: readonly string[],
   signal: AbortSignal,
@@ -42,15 +45,15 @@ export async function runWhatIf(
     const given = { ...defaultClusterOptions(), ...values, help: undefined }
     const now = Date.now()
     const saved = await loadSnapshots(values, given, program, now)
-    const forecast = await runPrediction(values, given, saved, signal, program)
+    const answer = await runPrediction(values, given, saved, signal, program)
     const style = {
       colour: program.colour,
       isVerbose: values.verbose > 0,
       isTable: listQuestions(values).length === 0,
     }
     const result = makeResult(
-      findVerdict(forecast.predictions),
-      isJson ? renderJson(forecast, style) : renderText(forecast, style),
+      findVerdict(answer.predictions),
+      isJson ? renderJson(answer, style) : renderText(answer, style),
     )
     return saved
       ? mentionMoment(result, saved, { ...values, colour: program.colour }, now)
@@ -74,6 +77,7 @@ async function runPrediction(
       values.at === undefined ? 'the file' : 'the history',
       [saved.snapshot, ...saved.others].map(({ layout }) => layout.name),
     )
+  // Without a snapshot, a site file or directors, the site files of this host are searched. --cluster only chooses among them.
   const options: ClusterOptions =
     saved !== undefined || namesCluster(given)
       ? given
@@ -82,7 +86,7 @@ async function runPrediction(
   if (problem !== undefined) throw new UserError(problem)
   const { checks, probes } = program
   using deadline = startDeadline(options.timeout, signal)
-  const forecast = await withProgress(values.output, progress => {
+  const answer = await withProgress(values.output, progress => {
     const context = { checks, probes, deadline, progress }
     return Promise.race([
       saved ? predictFromSnapshot(values, saved.snapshot, context) : askWhatIf(values, options, context),
@@ -90,9 +94,10 @@ async function runPrediction(
     ])
   })
   if (signal.aborted) throw new UserError('lvs-checks what-if was stopped before it finished')
-  if (forecast === undefined)
+  // `deadline.overdue` has won the race.
+  if (answer === undefined)
     throw new UserError(`the checks did not finish within ${options.timeout} s`, [fix('Use a larger -t')])
-  return forecast
+  return answer
 }
 
 /**

@@ -1,3 +1,5 @@
+/** The options of `lvs-checks what-if`. `config` has the arguments without an option, which name the directors. */
+
 import { configOptions } from '@lvs/checks/options'
 import {
   choice,
@@ -15,6 +17,7 @@ import { clusterOptions, statusOptions } from '#load/options/options.ts'
 
 const isPath = (word: string): boolean => /\/|\.(?:conf|cfg)$/.test(word)
 
+/** The value of --reload. A path alone is refused, because it would be taken for a host. */
 const reloaded: OptionValueType<{ readonly host: string; readonly file?: string }> = {
   placeholder: 'HOST[=FILE]',
   expected: 'a director, with or without a file, such as lvs2=new.conf',
@@ -118,6 +121,7 @@ export function validateWhatIf(options: WhatIfOptions): string | undefined {
       ? undefined
       : '--keepalived-version requires --files-only'
   if (options.reboot !== undefined) return '--reboot must ask the host: with --files-only, use --stop'
+  // The remaining tests are for --files-only, which contacts no host.
   const bare = options.reload.find(({ file }) => file === undefined)
   if (bare !== undefined) return `--reload needs a file with --files-only: use ${bare.host}=FILE`
   const isAsking = options.ssh || options['ssh-option'].length > 0 || options['check-nrpe'] !== undefined

@@ -34,12 +34,13 @@ interface PeriodWithNeighbours {
 }
 
 /** Milliseconds. A cluster without a snapshot for this long counts as not monitored any more. */
-const retiredAfter: number = 7 * 86_400_000
+const retiredAfterMs: number = 7 * 86_400_000
 /** Milliseconds. The time of a notification, or the one that a person remembers, may differ this much from that of its fault. */
-const nearby: number = 3_600_000
+const nearbyMs: number = 3_600_000
 
 /**
  * Loads one snapshot for each cluster. Its notes say when it was taken.
+ * A cluster whose history does not cover the time gets a failed snapshot that says why.
  * Throws `UserError` if the time is in the future, or if there is no history.
  */
 export async function loadSnapshotsAt(
@@ -54,10 +55,11 @@ export async function loadSnapshotsAt(
   const { clusters, remarks } = await findRecorded(options, context)
   const found = clusters.map(cluster => ({ cluster, chosen: choosePeriod(cluster, span) }))
   // A site file that has moved has a new history. The old one is not reported if the new one covers this time.
-  const covered = new Set(found.flatMap(({ cluster, chosen }) => (chosen ? cluster.name : [])))
+  // Neither is a cluster whose history has ended long before, unless no cluster covers this time.
+  const coveredNames = new Set(found.flatMap(({ cluster, chosen }) => (chosen ? cluster.name : [])))
   const isRetired = ({ name, histories }: RecordedCluster) =>
-    covered.has(name) ||
-    (covered.size > 0 && histories.every(history => findEnd(history) < span.from - retiredAfter))
+    coveredNames.has(name) ||
+    (coveredNames.size > 0 && histories.every(history => findEnd(history) < span.from - retiredAfterMs))
   const snapshots: Snapshot[] = []
   for (const { cluster, chosen } of found)
     if (chosen !== undefined) snapshots.push(await explainSnapshot(cluster, chosen, span))
@@ -73,7 +75,10 @@ function listPeriods({ histories }: RecordedCluster): PeriodWithNeighbours[] {
   )
 }
 
-/** Chooses the worst period that may have lasted at that time. A verdict changes at some unknown time between two snapshots. */
+/**
+ * Chooses the worst period that may have lasted at that time, and among equal ones the nearest.
+ * A verdict changes at an unknown time between two snapshots, so a period may reach up to its neighbours, except across a gap.
+ */
 function choosePeriod(
   cluster: RecordedCluster,
   { from, to }: TypedTimeSpan,
@@ -88,6 +93,7 @@ function choosePeriod(
     const end = after && !findGap(period, after) ? Math.max(after.start - 1, period.end) : period.end
     return start < to && end >= from
   })
+  // severity() is lower for a worse state. PLANNED is OK with a host in maintenance, and wins over a plain OK.
   const rank = ({ state }: HistoryPeriod) => severity(state === 'PLANNED' ? 'advice' : state)
   return (exact.length > 0 ? exact : possible).sort(
     orderBy(
@@ -97,6 +103,7 @@ function choosePeriod(
   )[0]
 }
 
+/** Returns the milliseconds from a time to a period, or 0 for a time within it. */
 function measureDistance({ start, end }: HistoryPeriod, time: number): number {
   return Math.max(0, start - time, time - end)
 }
@@ -116,8 +123,9 @@ async function explainSnapshot(
       `the snapshot of ${formatTime(period.start)} is damaged: ${snapshot}`,
       [],
     )
-  const searchMs = hasFault(period) ? span.to - span.from : nearby
-  const [incident] = listPeriods(cluster)
+  // Beside a fault, only another one within the typed minute or second is mentioned.
+  const searchMs = hasFault(period) ? span.to - span.from : nearbyMs
+  const [nearbyFault] = listPeriods(cluster)
     .map(each => each.period)
     .filter(
       historyPeriod =>
@@ -126,20 +134,22 @@ async function explainSnapshot(
         measureDistance(historyPeriod, span.from) < searchMs,
     )
     .sort(orderBy(period => measureDistance(period, span.from)))
-  const isRepeated = history.periods.some(
+  // The clock was set back if a period starts before the end of the one before it. The times between them have occurred twice.
+  const hasOccurredTwice = history.periods.some(
     (period, at) =>
       period.start < span.to && span.from <= (history.periods[at - 1]?.end ?? 0) && isSetBack(history, at),
   )
-  const others = `. All snapshots from ${show(period.start)} to ${show(period.end)} had this verdict`
+  const aboutPeriod = `. All snapshots from ${show(period.start)} to ${show(period.end)} had this verdict`
   const notes = [
-    `this snapshot is from ${formatTime(snapshot.ended)}${period.end > period.start ? others : ''}`,
-    ...(isRepeated ? ['the clock of this host was set back, so this time has occurred twice'] : []),
-    ...(incident === undefined
+    `this snapshot is from ${formatTime(snapshot.ended)}${period.end > period.start ? aboutPeriod : ''}`,
+    ...(hasOccurredTwice ? ['the clock of this host was set back, so this time has occurred twice'] : []),
+    ...(nearbyFault === undefined
       ? []
       : [
-          `the cluster ${hasFault(period) ? 'had another fault' : `was ${incident.state}`} at ${show(incident.start)}: ${writeCommandAt(cluster, incident.start)}`,
+          `the cluster ${hasFault(period) ? 'had another fault' : `was ${nearbyFault.state}`} at ${show(nearbyFault.start)}: ${writeCommandAt(cluster, nearbyFault.start)}`,
         ]),
   ]
+  // A snapshot with a `problem` has checked nothing, and may lack the name of its cluster.
   const name = snapshot.problem === undefined ? snapshot.layout.name : cluster.name
   return { ...snapshot, layout: { ...snapshot.layout, name }, notes: [...notes, ...(snapshot.notes ?? [])] }
 }
@@ -154,6 +164,7 @@ function describeUncovered(cluster: RecordedCluster, span: TypedTimeSpan): Snaps
   const all = listPeriods(cluster)
   const [before] = all.filter(each => each.period.end < span.from).sort(orderBy(each => -each.period.end))
   const [after] = all.filter(each => each.period.start >= span.to).sort(orderBy(each => each.period.start))
+  // `before` is the last period before the time, and `before.after` its successor in the same history.
   const gap = before?.after && findGap(before.period, before.after)
   const isPruned = after !== undefined && after.period.number > 1
   const reason =

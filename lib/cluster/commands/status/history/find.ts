@@ -62,7 +62,11 @@ const getHistory: Action = fix(
   'lvs-checks status --every 1m',
 )
 
-/** Finds the histories of the clusters that the options name. Throws `UserError` if there is none. */
+/**
+ * Finds the histories of the clusters that the options name. Throws `UserError` if there is none.
+ * It searches the state directories of the monitoring system and of this user, and keeps the newest `maxHistories`.
+ * A site file or directors in the options select one cluster, --cluster selects by name, and without these it returns all.
+ */
 export async function findRecorded(
   options: ClusterOptions,
   { probes, siteDirectory }: MonitoringHostContext,
@@ -78,56 +82,65 @@ export async function findRecorded(
       fix(`Run this on the monitoring host${runsAsRoot() ? '' : ', as root'}`),
       getHistory,
     ])
-  const all: { key: string; name: string; histories: SnapshotHistory[] }[] = []
+  const candidates: { key: string; name: string; histories: SnapshotHistory[] }[] = []
   // Each history has a key, `NAME-HASH`, that follows from its site file or its directors. --cluster selects by name instead.
   const namedKey = namesCluster(options) ? nameHistory(options) : undefined
+  // Reading a name costs a snapshot, so the other clusters are skipped, unless the error below must list them.
   for (const [key, histories] of byKey)
     if (namedKey === undefined || key === namedKey || !byKey.has(namedKey))
-      all.push({ key, histories, name: (await readName(histories)) ?? nameAfterKey(key) })
-  const names = uniq(namesOf(all)).sort()
+      candidates.push({ key, histories, name: (await readName(histories)) ?? nameAfterKey(key) })
+  const names = uniq(namesOf(candidates)).sort()
   if (namedKey !== undefined && !byKey.has(namedKey))
     throw new UserError(
       `no history was found for ${quote(options.site ?? options.config.join(' '), 300)}, only for ${joinWords(names)}`,
       [fix('Use --cluster NAME instead'), getHistory],
     )
-  const cluster = namedKey === undefined ? options.cluster : undefined
+  const wantedName = namedKey === undefined ? options.cluster : undefined
+  // --cluster is the name of a cluster, or else that in a key, which comes from the name of the site file.
   const chosen = [
-    all.filter(({ name }) => name === (cluster ?? name)),
-    all.filter(({ key }) => nameAfterKey(key) === cluster),
+    candidates.filter(({ name }) => name === (wantedName ?? name)),
+    candidates.filter(({ key }) => nameAfterKey(key) === wantedName),
   ].find(({ length }) => length > 0)
   if (chosen === undefined)
     throw new UserError(
-      `--cluster: no history was found for ${quote(cluster ?? '')}, ${advise(cluster ?? '', names)}`,
+      `--cluster: no history was found for ${quote(wantedName ?? '')}, ${advise(wantedName ?? '', names)}`,
     )
 
-  const files =
-    namedKey === undefined && cluster === undefined ? await listSiteFiles(siteDirectory, probes) : undefined
-  const unrecorded = (files?.ok ? files.value : []).filter(
+  // If all clusters are wanted, each site file without a history gets a remark.
+  const siteFiles =
+    namedKey === undefined && wantedName === undefined
+      ? await listSiteFiles(siteDirectory, probes)
+      : undefined
+  const unrecorded = (siteFiles?.ok ? siteFiles.value : []).filter(
     site => !byKey.has(nameHistory({ ...options, site })) && !names.includes(nameAfterFile(site)),
   )
-  const given = [...nameCluster(options), ...options['ssh-option'].map(each => `--ssh-option=${each}`)]
+  const namingOptions = [
+    ...nameCluster(options),
+    ...options['ssh-option'].map(each => `--ssh-option=${each}`),
+  ]
   return {
     clusters: chosen
       .map(({ name, histories }) => ({
         name,
         histories,
-        naming: namedKey !== undefined ? given : names.length > 1 ? ['--cluster', name] : [],
+        naming: namedKey !== undefined ? namingOptions : names.length > 1 ? ['--cluster', name] : [],
       }))
       .sort((one, other) => one.name.localeCompare(other.name, 'en')),
     remarks: unrecorded.map(site => `no history was found for ${site}`),
   }
 }
 
+/** Lists the histories in one state directory. A period is a series of snapshots with the same verdict. */
 async function listHistories(store: StateDirectory): Promise<SnapshotHistory[]> {
   const all: HistoryPeriod[] = listPeriods(await listKeys(clusterFiles.history, '', { store }))
   return groupAlike(all, period => `${period.key} ${period.recorder}`).map(periods => {
     // Keep only the newest periods. The limit is doubled, because two runs at once may exceed it for a moment.
     let bytes = 0
-    const beyond = periods.findLastIndex(({ snapshots }) => {
+    const lastExcess = periods.findLastIndex(({ snapshots }) => {
       bytes += sumBy(snapshots, each => Math.min(each.bytes, historyLimits.bytesOfOne))
       return bytes > 2 * historyLimits.bytes
     })
-    const kept = periods.slice(beyond + 1).slice(-historyLimits.snapshots)
+    const kept = periods.slice(lastExcess + 1).slice(-historyLimits.snapshots)
     return { store, recorder: periods[0].recorder, periods: kept }
   })
 }
@@ -152,7 +165,10 @@ async function readName([history]: readonly SnapshotHistory[]): Promise<string |
   return typeof snapshot === 'object' && snapshot.problem === undefined ? snapshot.layout.name : undefined
 }
 
-/** Returns the readable snapshot of a period that is nearest to this time, or else what is wrong with its file. */
+/**
+ * Returns the readable snapshot of a period that is nearest to this time, or else what is wrong with its file.
+ * It tries two files at most: a period keeps only its first and its last snapshot.
+ */
 export async function readSnapshot(
   { store }: SnapshotHistory,
   { snapshots }: HistoryPeriod,

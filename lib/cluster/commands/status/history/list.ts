@@ -57,6 +57,7 @@ export async function showHistory(
   const lists: HistoryListing[] = []
   for (const cluster of clusters)
     for (const history of cluster.histories) {
+      // Keep what has reached into --since. A gap without an end lasts until now, and such an incident until it was last seen.
       const events = (await listEvents(history, now)).filter(
         event => (event.end ?? ('gap' in event ? now : event.lastSeen)) >= from,
       )
@@ -83,16 +84,19 @@ function renderList(
   )
   const shown = style.isVerbose ? events : events.slice(-maxShown)
   // Changes must not push the incidents off the list.
-  const left: ConfigChangeSet[] = edits.slice(style.isVerbose ? 0 : -maxShown)
-  const hidden = events.length - shown.length + edits.length - left.length
+  const pendingEdits: ConfigChangeSet[] = edits.slice(style.isVerbose ? 0 : -maxShown)
+  const hidden = events.length - shown.length + edits.length - pendingEdits.length
+  // Removes and renders the changes up to a time, so that they stand between the incidents in the order of time.
   const takeEdits = (until: number): string[] =>
-    left.splice(0, left.findLastIndex(each => each.end <= until) + 1).map(set => renderEdit(set, style))
+    pendingEdits
+      .splice(0, pendingEdits.findLastIndex(each => each.end <= until) + 1)
+      .map(set => renderEdit(set, style))
   const source = cluster.histories.length > 1 ? `, according to ${recorders[history.recorder]}` : ''
-  const number =
+  const incidentCount =
     (faults.length === 0 ? 'no incident' : count(faults.length, 'incident')) +
     (planned ? ', besides planned work,' : '')
   return [
-    `${clean(cluster.name)}: ${number} in the snapshots from ${formatTime(start)} to ${formatTime(end)}${source}`,
+    `${clean(cluster.name)}: ${incidentCount} in the snapshots from ${formatTime(start)} to ${formatTime(end)}${source}`,
     ...(hidden === 0 ? [] : [`${count(hidden, 'earlier entry', 'earlier entries')}: use -v`]),
     ...shown.flatMap(each => [
       ...takeEdits(each.start),
@@ -212,10 +216,11 @@ interface ConfigChangeSet {
 /**
  * Lists the configuration changes since a time.
  * The newest readable snapshot is enough, because each one has the journal of earlier changes.
+ * If the last one lacks the journal (`past`), it tries the last period that is not UNKNOWN.
  */
 async function listEdits(history: SnapshotHistory, since: number): Promise<ConfigChangeSet[]> {
-  const period: HistoryPeriod | undefined = history.periods.findLast(({ state }) => state !== 'UNKNOWN')
-  for (const each of new Set([history.periods.at(-1), period])) {
+  const lastChecked: HistoryPeriod | undefined = history.periods.findLast(({ state }) => state !== 'UNKNOWN')
+  for (const each of new Set([history.periods.at(-1), lastChecked])) {
     const snapshot = each && (await readSnapshot(history, each, each.end))
     if (typeof snapshot === 'object' && snapshot.past !== undefined)
       return listAllChanges(since, makeCluster(snapshot)).map(changes => ({
@@ -227,44 +232,57 @@ async function listEdits(history: SnapshotHistory, since: number): Promise<Confi
   return []
 }
 
-/** Follows each fault through the periods of a history. Returns the incidents and the gaps, in the order of their starts. */
+/**
+ * Follows each fault through the periods of a history. Returns the incidents and the gaps, in the order of their starts.
+ * A period is a series of snapshots with the same verdict. Each fault in it continues the open incident with its key, or begins
+ * one. An open incident that the period lacks has ended. No incident continues across a gap: its outcome stays `unknown`.
+ */
 async function listEvents(history: SnapshotHistory, now: number): Promise<(Incident | HistoryBlank)[]> {
   const events: (Incident | HistoryBlank)[] = []
   /** The incidents of the last period, each with its index in `events`. */
   let open = new Map<string, { readonly at: number; readonly incident: Incident }>()
+  // Sets the outcome of the open incidents, except for those in `stays`.
   const close = (change: Partial<Incident>, stays?: ReadonlyMap<string, unknown>) => {
     for (const [key, { at, incident }] of open) if (!stays?.has(key)) events[at] = { ...incident, ...change }
   }
-  let before: HistoryPeriod | undefined
+  let previous: HistoryPeriod | undefined
   for (const period of history.periods) {
-    const gap = before && findGap(before, period)
-    if (before && gap) events.push({ gap, start: before.end, end: period.start })
-    const known = gap ? new Map<string, never>() : open
+    const gap = previous && findGap(previous, period)
+    if (previous && gap) events.push({ gap, start: previous.end, end: period.start })
+    const continued = gap ? new Map<string, never>() : open
     const occurrences = await listOccurrences(history, period)
-    const next: typeof open = new Map()
+    const stillOpen: typeof open = new Map()
     for (const occurrence of occurrences) {
-      if (next.has(occurrence.key)) continue
-      const own = { ...occurrence, worstSnapshot: period.start }
-      const mayBeOlder = before === undefined || gap !== undefined
-      const { at = events.length, incident: earlier = { ...own, start: period.start, mayBeOlder } } =
-        known.get(occurrence.key) ?? {}
+      if (stillOpen.has(occurrence.key)) continue
+      const current = { ...occurrence, worstSnapshot: period.start }
+      const mayBeOlder = previous === undefined || gap !== undefined
+      const { at = events.length, incident: earlier = { ...current, start: period.start, mayBeOlder } } =
+        continued.get(occurrence.key) ?? {}
       // severity() is lower for a worse state.
-      const isWorse = severity(own.state) < severity(earlier.state)
-      const incident: Incident = { ...earlier, ...(isWorse && own), lastSeen: period.end, outcome: 'unknown' }
+      const isWorse = severity(current.state) < severity(earlier.state)
+      const incident: Incident = {
+        ...earlier,
+        ...(isWorse && current),
+        lastSeen: period.end,
+        outcome: 'unknown',
+      }
       events[at] = incident
-      next.set(occurrence.key, { at, incident })
+      stillOpen.set(occurrence.key, { at, incident })
     }
+    // A new fault may hide the ones that seem to end. A new downtime, which is planned and has no rule, does not count.
     const hasNew = occurrences.some(
-      ({ key, isPlanned, rule }) => !known.has(key) && (rule !== undefined || !isPlanned),
+      ({ key, isPlanned, rule }) => !continued.has(key) && (rule !== undefined || !isPlanned),
     )
-    if (!gap) close({ outcome: hasNew ? 'replaced' : 'ended', end: period.start }, next)
-    ;[open, before] = [next, period]
+    if (!gap) close({ outcome: hasNew ? 'replaced' : 'ended', end: period.start }, stillOpen)
+    ;[open, previous] = [stillOpen, period]
   }
-  if (before && isOnSchedule(before, now)) close({ outcome: 'lasts' })
-  else if (before) events.push({ gap: now < before.end ? 'clock' : 'pause', start: before.end })
+  // If the next snapshot is not overdue, the open incidents still last. Otherwise a gap follows the last period.
+  if (previous && isOnSchedule(previous, now)) close({ outcome: 'lasts' })
+  else if (previous) events.push({ gap: now < previous.end ? 'clock' : 'pause', start: previous.end })
   return events
 }
 
+/** Lists the downtimes and the faults in the first snapshot of a period. A damaged snapshot counts as one occurrence. */
 async function listOccurrences(history: SnapshotHistory, period: HistoryPeriod): Promise<Occurrence[]> {
   if (period.state === 'OK') return []
   const snapshot = await readSnapshot(history, period, period.start)
@@ -273,6 +291,7 @@ async function listOccurrences(history: SnapshotHistory, period: HistoryPeriod):
     const sentence = `the cause is unknown, because its snapshot is damaged: ${snapshot}`
     return [{ key: period.verdict, state: isPlanned ? 'OK' : period.state, isPlanned, sentence }]
   }
+  // `false` skips the simulation of failures. `planned` are the faults that follow from maintenance.
   const { cluster, causes, planned, explain } = summarizeCluster(makeCluster(snapshot), false)
   return [
     ...cluster.planned.map(
@@ -284,6 +303,7 @@ async function listOccurrences(history: SnapshotHistory, period: HistoryPeriod):
       }),
     ),
     ...[...causes, ...planned]
+      // Log lines and role changes that remain from an earlier incident begin no new one.
       .filter(fault => !belongsToEarlierIncident(fault, cluster))
       .map(fault => toOccurrence(fault, explain(fault).sentence)),
   ]
@@ -297,12 +317,15 @@ function toOccurrence(fault: Fault, sentence: string): Occurrence {
     ({ rule, place }) =>
       place === 'service' && [rule, cause.rule].every(each => hasTrait(each, 'of traffic')),
   )
-  const alike: readonly Problem[] = impacts.length > 0 ? impacts : fault.alike
+  // `fault.alike` is the cause, with the same problem on other hosts.
+  const identifying: readonly Problem[] = impacts.length > 0 ? impacts : fault.alike
   const { rule } = impacts[0] ?? cause
-  const about = aboutAll(alike.map(aboutOf))
-  const subjects = [hostsOf(alike), about.realServers ?? about.backEnds ?? [], about.trackers ?? []].map(
-    each => each.toSorted(),
-  )
+  const about = aboutAll(identifying.map(aboutOf))
+  const subjects = [
+    hostsOf(identifying),
+    about.realServers ?? about.backEnds ?? [],
+    about.trackers ?? [],
+  ].map(each => each.toSorted())
   // The rules that report an absent host share one key, so that the steps of a shutdown and a start are one incident.
   const kind: string = hasTrait(rule, 'absence') ? 'absence' : rule
   return { key: JSON.stringify([kind, isPlanned, subjects]), state, isPlanned, rule: cause.rule, sentence }

@@ -20,6 +20,7 @@ export function renderStatusJson(worst: Status, others?: readonly Status[]): str
   return `${renderFacts({ ...describeStatus(worst), otherClusters: others?.map(describeStatus) })}\n`
 }
 
+/** Returns the JSON of one cluster. docs/reference/json.md documents its keys. */
 function describeStatus(status: Status): object {
   const { snapshot, cluster, state, sentence, causes, planned, alarms, remarks, picture, timeline } = status
   const describe = (problem: Problem) => {
@@ -30,6 +31,7 @@ function describeStatus(status: Status): object {
   }
   const describeCause = (fault: Fault) => {
     const { sentence, lines, steps, details, rootCause } = status.explain(fault)
+    // `stay` says why a VIP does not fail over. `inquiry` has the changed and differing settings that may be the cause.
     const { stay, inquiry } = details
     return {
       sentence,
@@ -110,8 +112,10 @@ export function describeReason(reason: NoFailoverReason): {
     case 'nopreempt': {
       const { director: standby, holderPriority: master, priority: backup, failing, weight } = reason
       const { trackers, instance, neededWeight, isForeseen } = reason
+      // `weight`: the priority of the standby is not above that of the MASTER. `failing` are the trackers that lower it too.
       if (reason.kind === 'weight' && failing.length > 0)
         return { kind: 'standby-fails-too', standby, trackers: failing }
+      // A weight of 0 means that the losing instance, another member of the sync group, does not track what has failed.
       const kind = reason.kind === 'weight' && weight === 0 ? 'group-member' : reason.kind
       return { kind, standby, trackers, instance, master, backup, neededWeight, isForeseen }
     }

@@ -48,7 +48,10 @@ export function renderStatusText({ worst, others = [] }: StatusResult, style: Te
     .join('\n')
 }
 
-/** Renders one cluster. Sentences are not wrapped, so that commands can be pasted. */
+/**
+ * Renders one cluster. Sentences are not wrapped, so that commands can be pasted. `causes` are its faults, the worst first.
+ * Without -v, the diagram follows the first fault. With -v, it follows all of them.
+ */
 export function renderStatus(status: Status, style: TextStyle): string {
   const { cluster, causes, picture } = status
   const drawn: string[] =
@@ -85,14 +88,16 @@ function renderTop(status: Status, style: TextStyle): string[] {
   const more: string = `${count(others.length, 'more fault')} below`
   const plain: string = renderHeadline(first, status, { ...style, colour: false })
   const end: string = ` (and ${more})`
-  const hasRoom: boolean =
+  // The count of further faults joins the headline, unless that gets too long or its sentence continues in the next line.
+  const fitsInHeadline: boolean =
     plain.length + end.length <= maxFirstLineLength &&
     !isContinuation(first && status.explain(first).lines[0])
-  return hasRoom
+  return fitsInHeadline
     ? [separateBrackets(headline + end), ...fit(maxTopLines - 1)]
     : [headline, ...fit(maxTopLines - 2), `see ${more}`]
 }
 
+/** Renders the blocks below the diagram: one for each further fault up to the limit, and the count of the rest. */
 function renderFurther(status: Status, style: TextStyle): string[][] {
   const hidden: number = status.causes.length - max.causes
   const blocks: string[][] = status.causes
@@ -121,26 +126,39 @@ function canWait(fault: Fault, { causes, explain }: Status): boolean {
     Boolean(explain(fault).details.inquiry?.blamed.length) &&
     causes.some(other => other.hurtsUsers && isUnexplained(other.cause))
   const isMinor: boolean = !hurtsUsers && (state === 'WARNING' || isMistakeInFile(cause.check, cause.rule))
+  // `shows: 'member'` is the symptom that a server is missing from its pool.
   const isOfServer: boolean = cause.place === 'real server' || cause.shows === 'member'
   return isMinor && !isOfServer && !mayBeCause && causes.some(other => other.hurtsUsers)
 }
 
-/** Renders at most `maxLines` lines. If some are left out, the last one says so. */
-function renderFitting(lines: readonly OutputLine[], maxLines: number, manual: string | undefined): string[] {
+/**
+ * Renders at most `maxLines` lines, the most important ones. If some are left out, the last one says so.
+ * A line of the kind `gap` names something that was not checked.
+ */
+function renderFitting(
+  lines: readonly OutputLine[],
+  maxLines: number,
+  explainCommand: string | undefined,
+): string[] {
+  // Even without a limit, fitLines() drops duplicates and the details that only -v shows.
   const all: OutputLine[] = fitLines(lines, lines.length)
-  const end: string[] = manual === undefined ? [] : [`more: ${manual}`]
+  const end: string[] = explainCommand === undefined ? [] : [`more: ${explainCommand}`]
   if (all.length + end.length <= maxLines) return [...all.map(renderLine), ...end]
   const kept: OutputLine[] = fitLines(all, maxLines - 1)
   const gaps: number = all.filter(line => line.kind === 'gap' && !kept.includes(line)).length
-  const without: string = gaps === 0 ? 'more: use -v' : `not checked: ${count(gaps, 'more thing')}: use -v`
-  return [...kept.map(renderLine), manual === undefined ? without : `more: use -v, or ${manual}`]
+  const aboutOmitted: string =
+    gaps === 0 ? 'more: use -v' : `not checked: ${count(gaps, 'more thing')}: use -v`
+  return [
+    ...kept.map(renderLine),
+    explainCommand === undefined ? aboutOmitted : `more: use -v, or ${explainCommand}`,
+  ]
 }
 
 /** Renders the blocks above the diagram for `-v`. */
 function renderAll(status: Status, style: TextStyle): string[][] {
   const { cluster, causes, notes } = status
   const renderFault = (fault: Fault | undefined): string[] => {
-    const manual: string | undefined = findExplainCommand(fault, status)
+    const explainCommand: string | undefined = findExplainCommand(fault, status)
     // One host alone shows its recent changes even beside a fault: it does not see that one of them has cut it off.
     const showsRecent: boolean = fault === undefined || (cluster.isOneHost && fault === causes[0])
     const details: string[] = [
@@ -150,7 +168,7 @@ function renderAll(status: Status, style: TextStyle): string[][] {
     return [
       renderHeadline(fault, status, style),
       ...listLines(fault, status, true).map(renderLine),
-      ...(manual === undefined ? [] : [`more: ${manual}`]),
+      ...(explainCommand === undefined ? [] : [`more: ${explainCommand}`]),
       ...details.map(clean),
     ]
   }
@@ -165,21 +183,29 @@ function renderHeadline(fault: Fault | undefined, status: Status, style: TextSty
     : `fault ${causes.indexOf(fault) + 1} is ${paint(fault.state, style)}: ${clean(explain(fault).sentence)}`
 }
 
-/** Lists the lines below a headline. With `-v` they omit the effects, which are listed in full elsewhere. */
+/**
+ * Lists the lines below a headline: the explanation, the next steps and the effects. `fault` is undefined for a healthy cluster.
+ * `basis`, the traffic that shows that clients are served, only follows the first headline. -v lists the effects elsewhere.
+ */
 function listLines(fault: Fault | undefined, status: Status, isVerbose = false): OutputLine[] {
   const { causes, basis, explain } = status
-  const traffic: OutputLine[] = makeLines('evidence', fault === causes[0] ? basis.map(indent) : [])
-  if (fault === undefined) return traffic
+  const basisLines: OutputLine[] = makeLines('evidence', fault === causes[0] ? basis.map(indent) : [])
+  if (fault === undefined) return basisLines
   const { body, steps, follows } = explain(fault)
   const rest: number = follows.length - max.follows
-  const brief: readonly string[] = rest > 1 ? [...follows.slice(0, max.follows), `${rest} more`] : follows
+  // A single further effect is shown, because the count would take its place.
+  const shownEffects: readonly string[] =
+    rest > 1 ? [...follows.slice(0, max.follows), `${rest} more`] : follows
   return [
     ...body.map(line => ({ ...line, text: indent(line.text) })),
-    ...traffic,
+    ...basisLines,
     ...(!isVerbose && steps[0]?.kind === 'fix' && canWait(fault, status)
       ? makeLines('step', ['fix this when no client fails: -v shows how'])
       : listStepLines(steps)),
-    ...makeLines('remark', isVerbose || brief.length === 0 ? [] : [`effect: ${brief.join(' · ')}`]),
+    ...makeLines(
+      'remark',
+      isVerbose || shownEffects.length === 0 ? [] : [`effect: ${shownEffects.join(' · ')}`],
+    ),
   ]
 }
 

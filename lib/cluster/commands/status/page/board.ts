@@ -33,7 +33,11 @@ export interface ClusterDashboard {
   readonly requests: Rates | undefined
 }
 
-/** The maximum numbers of service cards, servers and websites on a wall screen. The cards of a large cluster need more lines. */
+/**
+ * The limits of a wall screen. `services` is the number of cards, or `ofLargeCluster` if equal ones are merged, because those
+ * need more lines. `withWebsites` is the number of cards with websites that fit without merging.
+ * A card may show `servers` and `websites` rows, or its share of `allServers` and `allWebsites` if that is more.
+ */
 const cardLimits = {
   services: 16,
   ofLargeCluster: 12,
@@ -45,6 +49,7 @@ const cardLimits = {
 }
 
 /**
+ * Collects what the page shows about one cluster.
  * @param since the length of the timeline, in seconds
  * @param isDetailed true for --html-details. Otherwise the texts are safe for a public page
  */
@@ -57,8 +62,9 @@ export function makeClusterDashboard(
   const tables: ServiceTable[] = listTables(cluster)
   // `isLate`: the run has left no time for predictions.
   const forecasts = hasConfiguration(cluster) && !cluster.isLate ? listForecasts(cluster) : []
-  const times = cluster.services.flatMap(({ responseSeconds }) => responseSeconds ?? [])
-  const counts = [
+  const responseTimes = cluster.services.flatMap(({ responseSeconds }) => responseSeconds ?? [])
+  // Only the IPVS table of the director with the clients (`isActive`) counts. `sockets` are those of services on the directors.
+  const connectionCounts = [
     ...tables
       .flatMap(({ isActive, servers }) => (isActive ? servers : []))
       .flatMap(({ entries }) => entries ?? []),
@@ -72,8 +78,10 @@ export function makeClusterDashboard(
     forecasts,
     services: picture === undefined ? [] : chooseServices(picture),
     since,
-    seconds: times.length === 0 ? undefined : times.reduce((one, other) => Math.max(one, other)),
-    connections: counts.length === 0 ? undefined : counts.reduce((one, other) => one + other),
+    seconds:
+      responseTimes.length === 0 ? undefined : responseTimes.reduce((one, other) => Math.max(one, other)),
+    connections:
+      connectionCounts.length === 0 ? undefined : connectionCounts.reduce((one, other) => one + other),
     requests: measureCluster(cluster).requests,
   }
 }
@@ -87,17 +95,23 @@ export function findService(key: string, { cluster }: Status): Service | undefin
  * Otherwise the broken (`troubled`) ones come first.
  */
 function chooseServices(picture: Picture): FoldedService[] {
-  const servers = Math.max(cardLimits.servers, Math.floor(cardLimits.allServers / picture.services.length))
-  const detailed: number = picture.services.filter(hasWebsites).length
-  const websites = Math.max(cardLimits.websites, Math.floor(cardLimits.allWebsites / Math.max(1, detailed)))
+  const maxServers = Math.max(cardLimits.servers, Math.floor(cardLimits.allServers / picture.services.length))
+  const withWebsites: number = picture.services.filter(hasWebsites).length
+  const maxWebsites = Math.max(
+    cardLimits.websites,
+    Math.floor(cardLimits.allWebsites / Math.max(1, withWebsites)),
+  )
+  // Shortens one service. The 0 says that its card stands for no further service.
   const foldOne = (row: Picture['services'][number]) =>
-    foldService(row, 0, { servers, websites, besideProblem: websites })
-  if (picture.services.length <= cardLimits.services && detailed === 0) return picture.services.map(foldOne)
+    foldService(row, 0, { servers: maxServers, websites: maxWebsites, besideProblem: maxWebsites })
+  if (picture.services.length <= cardLimits.services && withWebsites === 0)
+    return picture.services.map(foldOne)
   const withProblems = picture.services.filter(({ health }) => health === 'troubled')
   const others = picture.services.filter(({ health }) => health !== 'troubled').slice(0, cardLimits.services)
   // Two VIPs with the same fault have different traffic, so only a large cluster shows one card for both.
-  if (picture.services.length <= cardLimits.services && detailed <= cardLimits.withWebsites)
+  if (picture.services.length <= cardLimits.services && withWebsites <= cardLimits.withWebsites)
     return [...withProblems, ...others].map(foldOne)
+  // foldPicture() merges the broken services that have the same problem. Only its services are used.
   const { services } = foldPicture(picture, {
     vips: 0,
     servers: cardLimits.servers,

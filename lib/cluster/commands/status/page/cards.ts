@@ -18,6 +18,7 @@ import { drawIcon, drawLine } from './symbols.ts'
 /** Layout limits: the number of large cards, the length of a server name on such a card, and the pools of a website. */
 const max = { largeCards: 6, shortName: 15, pools: 3 }
 
+/** True if there are few services, without websites and with short server names, so that each gets a large card. */
 export function hasLargeCards({ services }: ClusterDashboard): boolean {
   return (
     services.length <= max.largeCards &&
@@ -26,6 +27,7 @@ export function hasLargeCards({ services }: ClusterDashboard): boolean {
   )
 }
 
+/** Returns the CSS classes of an element that is marked as the cause or as an effect of a fault. */
 export function classOf(mark: FaultMark | undefined): string {
   return mark === undefined ? '' : `${mark.state} ${mark.isCause ? 'cause' : 'effect'}`
 }
@@ -49,28 +51,31 @@ export function renderService(
 ): Markup {
   const { key, name, mark, servers, moreServers, websites, moreWebsites, moreAlike } = service
   const modelled = findService(key, board.status)
-  const isHidden: boolean = !board.texts.showsSettings && service.settings === modelled?.pools[0]?.settings
-  const settings: string = isHidden ? '' : service.settings
+  // A public page hides the scheduler and the method, such as `wlc DR`. Other texts in this place, such as a proxy's name, stay.
+  const hidesSettings: boolean =
+    !board.texts.showsSettings && service.settings === modelled?.pools[0]?.settings
+  const settings: string = hidesSettings ? '' : service.settings
   const responseSeconds = modelled?.responseSeconds
   const expiry = modelled && findFirstExpiry([modelled], board.status.cluster)
-  const doubt =
+  // `unconfirmed`: the request was a datagram that needs no response.
+  const aboutNoTime =
     modelled?.test === 'unconfirmed' ? 'not confirmed' : modelled?.test !== 'asked' && 'not checked'
-  const time = responseSeconds === undefined ? doubt : formatResponseTime(responseSeconds)
-  const local = listLocalHosts(modelled, board)
+  const time = responseSeconds === undefined ? aboutNoTime : formatResponseTime(responseSeconds)
+  const directorTiles = renderDirectorTiles(modelled, board)
   const notes = [
-    local.length > 0 && settings === '' ? 'runs on the directors' : settings,
+    directorTiles.length > 0 && settings === '' ? 'runs on the directors' : settings,
     expiry && `certificate: ${expiry.left}${expiry.place === name ? '' : ` (${expiry.place})`}`,
   ].filter(Boolean)
   // All tiles get the same width, so that their share bars can be compared: the longest name, plus characters for the value.
-  const cell = measureNames(servers) + (local.length > 0 ? 14 : hasLargeCards(board) ? 3.5 : 5)
+  const tileWidth = measureNames(servers) + (directorTiles.length > 0 ? 14 : hasLargeCards(board) ? 3.5 : 5)
   const table = board.tables.find(table => table.service === key)
-  const busy = new Set(table?.servers.flatMap(server => (server.entries ? server.name : [])))
+  const withConnections = new Set(table?.servers.flatMap(server => (server.entries ? server.name : [])))
   const chart = drawLine(runs.map(run => run.services.get(key)))
   return html`<li class="${classOf(mark)}"><p><b>${name}</b><span class="time">${time}</span></p>
 <p>${renderMark(mark, board) ?? html`<small>${notes.join(' · ')}</small>${chart}`}</p>${renderRates(service.traffic)}
-${local.length > 0 && html`<ul class="servers" style="--cell:18ch">${local}</ul>`}
-${websites.length > 0 && html`<ul class="websites">${websites.map(website => renderWebsite(website, busy, board))}</ul>`}${moreWebsites.length > 0 && html`<small>${moreWebsites.join(' · ')}</small>`}
-<ul class="servers" style="--cell:${cell}ch">${servers.map(server => renderServer(server, busy.has(server.name), board))}</ul>${[moreServers, describeSharing(service, board), moreAlike].map(each => each !== undefined && html`<small>${each}</small>`)}</li>`
+${directorTiles.length > 0 && html`<ul class="servers" style="--cell:18ch">${directorTiles}</ul>`}
+${websites.length > 0 && html`<ul class="websites">${websites.map(website => renderWebsite(website, withConnections, board))}</ul>`}${moreWebsites.length > 0 && html`<small>${moreWebsites.join(' · ')}</small>`}
+<ul class="servers" style="--cell:${tileWidth}ch">${servers.map(server => renderServer(server, withConnections.has(server.name), board))}</ul>${[moreServers, describeSharing(service, board), moreAlike].map(each => each !== undefined && html`<small>${each}</small>`)}</li>`
 }
 
 /**
@@ -78,21 +83,23 @@ ${websites.length > 0 && html`<ul class="websites">${websites.map(website => ren
  * A proxy counts the requests of a pool for all its VIPs and ports together, so the reader must not add up these cards.
  */
 function describeSharing({ key, websites }: FoldedService, { status }: ClusterDashboard): string | undefined {
-  const counted = new Set<Rates | undefined>(
+  // The rows of one pool have the same object with its rates, so identity finds a shared pool.
+  const ownRates = new Set<Rates | undefined>(
     websites.flatMap(({ pools }) => pools.flatMap(({ traffic }) => traffic ?? [])),
   )
   const others = (status.picture?.services ?? []).filter(
     service =>
       service.key !== key &&
-      service.websites.some(({ pools }) => pools.some(({ traffic }) => counted.has(traffic))),
+      service.websites.some(({ pools }) => pools.some(({ traffic }) => ownRates.has(traffic))),
   )
   const names: string[] = namesOf(others)
   return names.length === 0 ? undefined : `the numbers of shared pools include ${listSome(names, 2)}`
 }
 
+/** Renders a website of a proxy. Only a pool with a problem has `servers`, which get tiles. The other pools share one line. */
 function renderWebsite(
   { title, pools, health, mark, traffic }: FoldedWebsite,
-  busy: ReadonlySet<string>,
+  withConnections: ReadonlySet<string>,
   board: ClusterDashboard,
 ): Markup {
   const broken = pools.filter(({ servers }) => servers.length > 0).slice(0, max.pools)
@@ -101,12 +108,13 @@ function renderWebsite(
   const routes: string = listSome(pools.filter(pool => !broken.includes(pool)).map(describe), max.pools)
   const tone = mark?.state ?? (health === 'troubled' ? 'WARNING' : undefined)
   const renderPool = (pool: FoldedWebsite['pools'][number]): Markup => {
-    const cell: number = measureNames(pool.servers) + 14
-    return html`<small>${describe(pool)}</small><ul class="servers" style="--cell:${cell}ch">${pool.servers.map(server => renderServer(server, busy.has(server.name), board))}</ul>${pool.moreServers !== undefined && html`<small>${pool.moreServers}</small>`}`
+    const tileWidth: number = measureNames(pool.servers) + 14
+    return html`<small>${describe(pool)}</small><ul class="servers" style="--cell:${tileWidth}ch">${pool.servers.map(server => renderServer(server, withConnections.has(server.name), board))}</ul>${pool.moreServers !== undefined && html`<small>${pool.moreServers}</small>`}`
   }
   return html`<li class="${tone ?? ''}" data-health="${health}"><p><b>${tone && drawIcon(tone)}${title}</b><small>${pools.length === 0 ? 'the proxy answers itself' : routes}</small></p>${renderRates(traffic)}${broken.map(renderPool)}</li>`
 }
 
+/** Renders the tile of a server: its `share` of the connections in percent if it gets clients, or else its state. */
 function renderServer(server: ServerRow, hasConnections: boolean, board: ClusterDashboard): Markup {
   const { status } = board
   const { name, weight, share, mark, traffic } = server
@@ -122,21 +130,27 @@ function renderServer(server: ServerRow, hasConnections: boolean, board: Cluster
   ].flat()
   const tone = mark?.state ?? (isNoteworthy(server) ? 'WARNING' : undefined)
   // Many small tiles only show their numbers under the pointer.
-  const hasRoom: boolean = tone !== undefined || board.services.length <= max.largeCards
-  const quiet: string = server.state === 'up' ? '' : 'idle'
-  const className: string = tone === undefined ? quiet : `${tone} ${mark?.isCause ? 'cause' : 'effect'}`
-  return html`<li class="${className}" style="--share:${share ?? 0}%" title="${title.join(', ')}"><b>${tone && drawIcon(tone)}${name}</b> <span>${value}</span>${hasRoom && renderRates(traffic)}</li>`
+  const showsRates: boolean = tone !== undefined || board.services.length <= max.largeCards
+  const classWithoutTone: string = server.state === 'up' ? '' : 'idle'
+  const className: string =
+    tone === undefined ? classWithoutTone : `${tone} ${mark?.isCause ? 'cause' : 'effect'}`
+  return html`<li class="${className}" style="--share:${share ?? 0}%" title="${title.join(', ')}"><b>${tone && drawIcon(tone)}${name}</b> <span>${value}</span>${showsRates && renderRates(traffic)}</li>`
 }
 
 /**
  * Renders a tile for each director that runs the service itself, with the result of its test requests.
  * A service with a `scheduler` is a virtual server of IPVS, and gets none.
  */
-function listLocalHosts(service: Service | undefined, { status: { cluster } }: ClusterDashboard): Markup[] {
+function renderDirectorTiles(
+  service: Service | undefined,
+  { status: { cluster } }: ClusterDashboard,
+): Markup[] {
   if (service === undefined || service.scheduler !== undefined) return []
   const problems = cluster.problems.filter(({ services }) => services?.has(service))
   return cluster.directors.map(({ name }) => {
     const isVipOwner = cluster.findVip(service.vip).holders.includes(name)
+    // The VIP owner fails if the test request has failed and all or some clients do. A standby has problems with its own `role`.
+    // `or(x)` returns the observed value, or x if it is unknown.
     const problem = problems.find(({ host, clients, place, values }) =>
       isVipOwner
         ? place === 'service' && !service.answers.or(true) && clients.endsWith('fail')

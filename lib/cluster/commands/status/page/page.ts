@@ -31,11 +31,15 @@ export interface Refresh {
 const singlePageLife = 3_600
 /** The number of clusters that fit on a wall screen: in one row, and in all. */
 const onScreen = { row: 4, all: 8 }
+/** The maximum numbers of open forecasts, of characters in one, of faults in the details, and of findings of one fault. */
 const max = { rows: 7, characters: 160, causes: 20, evidence: 50 }
 /** The Content-Security-Policy, which lets the page load nothing. */
 const policy = "default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; img-src data:"
 
-/** Renders one self-contained web page. `boards` begins with the worst cluster. */
+/**
+ * Renders one self-contained web page. `boards` begins with the worst cluster. `refresh` is only set with --every.
+ * With several clusters, an overview comes first, and has the clock.
+ */
 export function renderPage(
   boards: readonly [ClusterDashboard, ...ClusterDashboard[]],
   refresh?: Refresh,
@@ -80,11 +84,15 @@ function placeClusters(boards: readonly ClusterDashboard[]): readonly ClusterDas
     : boards.toSorted((one, other) => nameOf(one).localeCompare(nameOf(other), 'en', { numeric: true }))
 }
 
+/**
+ * Renders a cluster in the overview, with only its first fault. `at` is its rank, by which a small screen orders the clusters.
+ */
 function renderSummary(board: ClusterDashboard, at: number, runs: readonly ChartSample[]): Markup {
   const { cluster, picture } = board.status
   return html`<article style="--rank:${at}"><h2><a href="#cluster-${at + 1}">${cluster.name}</a></h2>${renderVerdicts(board, runs)}${renderCause(board, 0)}${picture && html`${renderDirectors(board)}${renderFigures(board, runs)}`}</article>`
 }
 
+/** Renders the screen of one cluster. Without a `picture`, nothing was checked or is known, so it has no diagram. */
 function renderCluster(
   board: ClusterDashboard,
   at: number,
@@ -114,15 +122,17 @@ function renderForecasts({
     ),
   )
   const rest = sorted.slice(max.rows)
-  const sum = (some: readonly Forecast[]) => sumBy(some, ({ failures }) => failures)
-  const safe = sum(forecasts.filter(({ state }) => state === 'OK'))
-  const missing = cluster.isOneHost
+  // One forecast may stand for several `failures`, such as the death of any one of four real servers.
+  const countFailures = (some: readonly Forecast[]) => sumBy(some, ({ failures }) => failures)
+  const safe = countFailures(forecasts.filter(({ state }) => state === 'OK'))
+  const whyNoForecast = cluster.isOneHost
     ? 'One host alone does not show it: use --site FILE on the monitoring host'
     : 'This run has made no prediction: use lvs-checks what-if'
+  // While clients are affected, the count of safe failures is not shown.
   const isBroken: boolean = clients.state === 'CRITICAL' || forecasts.some(({ isAsNow }) => isAsNow)
-  return html`<section class="forecasts"><h3>If one ${isBroken && 'more '}thing fails${forecasts.length > 0 && !isBroken && html`<span>${safe} of ${sum(forecasts)} are safe</span>`}</h3>
-${forecasts.length === 0 ? html`<p class="note">${missing}</p>` : html`<ul>${sorted.slice(0, max.rows).map(each => renderForecast(each, texts))}</ul>`}
-${rest.length > 0 && html`<details><summary>${count(sum(rest), 'more failure')}</summary><ul>${rest.map(each => renderForecast(each, texts))}</ul></details>`}</section>`
+  return html`<section class="forecasts"><h3>If one ${isBroken && 'more '}thing fails${forecasts.length > 0 && !isBroken && html`<span>${safe} of ${countFailures(forecasts)} are safe</span>`}</h3>
+${forecasts.length === 0 ? html`<p class="note">${whyNoForecast}</p>` : html`<ul>${sorted.slice(0, max.rows).map(each => renderForecast(each, texts))}</ul>`}
+${rest.length > 0 && html`<details><summary>${count(countFailures(rest), 'more failure')}</summary><ul>${rest.map(each => renderForecast(each, texts))}</ul></details>`}</section>`
 }
 
 function renderForecast(forecast: Forecast, texts: PageTexts): Markup {
@@ -143,15 +153,16 @@ ${[...hidden, ...remarks].map(each => html`<p class="note">${each}</p>`)}</secti
   )
 }
 
-function renderFault(cause: Fault, number: number, texts: PageTexts): Markup {
-  const { state } = cause
-  const { sentence, lines, steps, follows, evidence, namesRule } = texts.describeFault(cause)
+function renderFault(fault: Fault, number: number, texts: PageTexts): Markup {
+  const { state } = fault
+  // `follows` are the effects, and `evidence` the sentences of the single checks. `namesRule` is false if the rule is a guess.
+  const { sentence, lines, steps, follows, evidence, namesRule } = texts.describeFault(fault)
   const rest = evidence.length - max.evidence
   const listed = rest > 0 ? [...evidence.slice(0, max.evidence), `${rest} more`] : evidence
   return html`<div class="${state}"><p><b>Fault ${number} is ${state}:</b> ${sentence}</p>
 ${lines.map(line => html`<p>${line}</p>`)}
 ${steps.map(step => html`<p><span>${step.label}:</span> ${renderStep(step)}</p>`)}
-${namesRule && html`<p><span>why, and what not to do:</span> <code>lvs-checks explain ${cause.cause.rule}</code></p>`}
+${namesRule && html`<p><span>why, and what not to do:</span> <code>lvs-checks explain ${fault.cause.rule}</code></p>`}
 ${follows.length > 0 && html`<p><span>effect:</span> ${follows.join(' · ')}</p>`}
 ${evidence.length > 1 && html`<details><summary>what the checks report</summary>${listed.map(each => html`<p>${each}</p>`)}</details>`}</div>`
 }

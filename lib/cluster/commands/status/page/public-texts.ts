@@ -29,6 +29,10 @@ const step: PageStep = {
 const maxNames: number = 3
 const maxEffects: number = 5
 
+/**
+ * Returns the texts of one cluster. `since` is the length of its timeline, in seconds.
+ * A problem is something that is wrong at present. A concern is a finding of a prediction, which check_lvs_failover makes.
+ */
 export function makePublicTexts(status: Status, since: number): PageTexts {
   const { cluster } = status
   const hidePaths = prepareHidingOfPaths(cluster)
@@ -36,6 +40,7 @@ export function makePublicTexts(status: Status, since: number): PageTexts {
     { rule, about }: Pick<Concern, 'rule' | 'about'>,
     check: string = 'check_lvs_failover',
   ): string => hidePaths(describeRule(check, rule) + mentionSubjects(about, cluster))
+  // Describes problems with the same rule in one sentence. The second parameter is the one that stands for them.
   const describeProblems = (same: readonly Problem[], { rule, check, place }: Problem): string => {
     const about: ProblemSubjects = aboutAll(same.map(problem => problem.about))
     const hosts: string =
@@ -46,14 +51,15 @@ export function makePublicTexts(status: Status, since: number): PageTexts {
   }
   const listChanges = (fault: Fault): string[] =>
     uniq(status.explain(fault).details.inquiry?.changes.map(describeChange) ?? [])
-  const { length: remarks } = status.remarks
+  const { length: remarkCount } = status.remarks
   return {
     showsSettings: false,
     calm: hidePaths([status.sentence, ...status.basis].join('. ')),
     remarks: [
       ...(cluster.planned.length > 0 ? [`${withVerb(cluster.planned)} in maintenance`] : []),
-      ...(remarks > 0 ? [`${command} -v shows ${count(remarks, 'remark')}`] : []),
+      ...(remarkCount > 0 ? [`${command} -v shows ${count(remarkCount, 'remark')}`] : []),
     ],
+    // `true` selects the public texts of the events.
     timeline: makeTimeline(cluster, since, true),
     describeVerdict: ({ text }) => hidePaths(text),
     describeCause(cause) {
@@ -70,6 +76,7 @@ export function makePublicTexts(status: Status, since: number): PageTexts {
       evidence: [],
       namesRule: true,
     }),
+    // A safe forecast has no `concern`. `isAsNow`: its worst result is the fault that clients already have.
     describeForecast({ result, concern, isAsNow }) {
       if (concern === undefined) return hidePaths(result)
       return isAsNow
@@ -89,12 +96,15 @@ function describeRule(check: string, id: string): string {
   return when.replace(/^with(?:out)? -[^:]*: /, '')
 }
 
-/** Returns the suffix with the names: ` (web1, 192.0.2.10:80)`. */
+/**
+ * Returns the suffix with the names: ` (web1; 192.0.2.10:80)`. It has all failing parts, and then the most exact kind of what
+ * they affect.
+ */
 function mentionSubjects(about: ProblemSubjects, { index }: Cluster): string {
   const { trackers, interfaces, backEnds, realServers, websites, pools, services, vips, instances } = about
-  const parts = [trackers, interfaces, backEnds ?? realServers?.map(address => index.nameOf(address))]
-  const target = [websites, pools, services?.map(shortenKey), vips, instances].find(names => names?.length)
-  const lists: string[] = [...parts, target].flatMap(names =>
+  const failingParts = [trackers, interfaces, backEnds ?? realServers?.map(address => index.nameOf(address))]
+  const affected = [websites, pools, services?.map(shortenKey), vips, instances].find(names => names?.length)
+  const lists: string[] = [...failingParts, affected].flatMap(names =>
     names?.length ? listSome(uniq(names), maxNames) : [],
   )
   return lists.length === 0 ? '' : ` (${lists.join('; ')})`

@@ -17,13 +17,17 @@ import { html, type Markup } from './markup.ts'
 /** Layout limits. Up to `row` services, with up to `tiles` real servers each, need only one row on a wall screen. */
 const max = { vipGroups: 3, addresses: 1, names: 8, row: 3, tiles: 4 }
 
-/** A line between two rows of the diagram. Its ends are percent of the width. */
+/** A line between two rows of the diagram. Its ends are percent of the width, so 50 is the middle. An unused line is dashed. */
 interface Link {
   readonly from: number
   readonly to: number
   readonly isUsed: boolean
 }
 
+/**
+ * Renders the rows from top to bottom: clients, VIPs, directors and service cards, with lines between them.
+ * A director `isActive` if it has a VIP or does not use VRRP. `holders` are the directors that have the VIPs of a group.
+ */
 export function renderTraffic(
   board: ClusterDashboard,
   picture: Picture,
@@ -36,6 +40,7 @@ export function renderTraffic(
   const toDirectors = directors.flatMap(({ name, isActive }, at): Link[] => {
     const to = centreOf(at, directors)
     const own = vips.flatMap(({ holders }, group) => (holders.includes(name) ? centreOf(group, vips) : []))
+    // A director without one of the shown VIPs gets a line from the middle.
     return own.length === 0
       ? [{ from: 50, to, isUsed: isActive }]
       : own.map(from => ({ from, to, isUsed: true }))
@@ -59,6 +64,7 @@ ${hasServices && html`<div class="pool">${renderServices(board, runs)}<p class="
 /**
  * Renders the service cards. A card with websites is much higher than the others, so each kind has its own rows.
  * A broken service comes first.
+ * Without one, the cards with websites do.
  */
 function renderServices(board: ClusterDashboard, runs: readonly ChartSample[]): Markup[] {
   const kinds = [...Map.groupBy(board.services, ({ websites }) => websites.length > 0)]
@@ -72,10 +78,12 @@ function renderServices(board: ClusterDashboard, runs: readonly ChartSample[]): 
   )
 }
 
+/** Returns the middle of a cell in a row of equal cells, in percent of its width. */
 function centreOf(at: number, row: readonly unknown[]): number {
   return Math.round((1000 * (at + 0.5)) / row.length) / 10
 }
 
+/** Draws the lines as curves. The used ones come last, so that they cover the others. */
 function drawLinks(links: readonly Link[], size = ''): Markup {
   const paths = links
     .toSorted(orderBy(({ isUsed }) => isUsed))
@@ -92,12 +100,14 @@ function renderVips({ addresses, holder, mark }: VipGroup, board: ClusterDashboa
 
 export function renderDirectors(board: ClusterDashboard): Markup {
   const directors = board.status.picture?.directors ?? []
+  // A role such as `2 MASTER, 1 BACKUP` needs a smaller font.
   const hasMixedRoles: boolean = directors.some(({ role }) => role.includes(','))
   return html`<ul class="row directors ${hasMixedRoles && 'mixed'}">${directors.map(director => renderDirector(director, board))}</ul>`
 }
 
 function renderDirector({ name, role, isActive, mark }: DirectorBox, board: ClusterDashboard): Markup {
   const instances = board.status.cluster.findDirector(name)?.instances.or([]) ?? []
+  // The effective priority includes the weights of the trackers. `showsSettings` is false on a public page.
   const priorities = new Set(
     instances.flatMap(({ standing }) => standing?.effectivePriority ?? standing?.priority ?? []),
   )
@@ -118,7 +128,7 @@ function describeTotals(
   const configured = cluster.services.flatMap(service =>
     service.servers.map(({ address }) => cluster.index.nameOf(address)),
   )
-  const all = new Set([...configured, ...namesOf(servers)])
+  const serverNames = new Set([...configured, ...namesOf(servers)])
   const broken = uniq(namesOf(servers.filter(isNoteworthy)))
   const withProblems = services.filter(({ health }) => health === 'troubled').length
   const websites = new Set(
@@ -130,7 +140,7 @@ function describeTotals(
     shown.length >= services.length ? [] : `${shown.length} shown`,
   ]
   const ofServers = [
-    count(all.size, chooseServerNoun(cluster.trees)),
+    count(serverNames.size, chooseServerNoun(cluster.trees)),
     broken.length === 0 ? [] : `${broken.length} with problems: ${listSome(broken, max.names)}`,
     cluster.skipped ? `${count(cluster.skipped, 'agent')} not asked` : [],
   ]
@@ -138,7 +148,7 @@ function describeTotals(
   return [
     ofServices,
     ...(websites.size === 0 ? [] : [[count(websites.size, 'website')]]),
-    ...(all.size === 0 ? [] : [ofServers]),
+    ...(serverNames.size === 0 ? [] : [ofServers]),
     ...(hasShares ? [['% is the share of connections']] : []),
   ]
     .map(parts => parts.flat().join(', '))

@@ -60,30 +60,35 @@ export interface FoldLimits extends ServiceFoldLimits {
   readonly lines: number
 }
 
-/** Shortens a diagram to the limits: it groups services with the same problem, and omits healthy ones first. */
-export function foldPicture({ vips, directors, services }: Picture, capacity: FoldLimits): FoldedPicture {
+/**
+ * Shortens a diagram to the limits. Broken (`troubled`) services with the same problem form a group, for which the first stands.
+ * The groups are shown in the order of their faults until the lines run out. All other services are only counted.
+ */
+export function foldPicture({ vips, directors, services }: Picture, limits: FoldLimits): FoldedPicture {
   const byHealth = Object.groupBy(services, ({ health }) => health)
   const { troubled: withProblems = [], well = [], 'not checked': unchecked = [] } = byHealth
-  const sorted = groupAlike(withProblems, describeProblems).toSorted(orderBy(rankOf))
+  const sorted = groupAlike(withProblems, identifyProblems).toSorted(orderBy(rankOf))
   // The first three faults are always shown, however many services the ones before them affect.
-  const leading = new Set([1, 2, 3].map(fault => sorted.find(group => faultsOf(group).includes(fault))))
-  const groups = sorted.toSorted(orderBy(each => !leading.has(each)))
+  const mustShow = new Set([1, 2, 3].map(fault => sorted.find(group => faultsOf(group).includes(fault))))
+  const groups = sorted.toSorted(orderBy(each => !mustShow.has(each)))
   // Beside a fault, healthy services would only distract.
-  const quiet = withProblems.length > 0 ? [] : [...well, ...unchecked].map((each): [ServiceRow] => [each])
+  const healthyGroups =
+    withProblems.length > 0 ? [] : [...well, ...unchecked].map((each): [ServiceRow] => [each])
   const shown: FoldedService[] = []
   const listed = new Set<ServiceRow>()
   let lines = 0
-  for (const group of [...groups, ...quiet]) {
-    const folded = foldService(group[0], group.length - 1, capacity)
+  for (const group of [...groups, ...healthyGroups]) {
+    const folded = foldService(group[0], group.length - 1, limits)
     lines += countLines(folded)
-    if (lines > capacity.lines && shown.length > 0 && !leading.has(group)) break
+    // The first service and those in `mustShow` are shown even beyond the limit.
+    if (lines > limits.lines && shown.length > 0 && !mustShow.has(group)) break
     shown.push(folded)
     for (const each of group) listed.add(each)
   }
   const rest = services.filter(service => !listed.has(service))
-  const otherVips = sumBy(vips.slice(capacity.vips), ({ addresses }) => addresses.length)
+  const otherVips = sumBy(vips.slice(limits.vips), ({ addresses }) => addresses.length)
   return {
-    vips: vips.slice(0, capacity.vips),
+    vips: vips.slice(0, limits.vips),
     moreVips: otherVips === 0 ? undefined : count(otherVips, 'more VIP'),
     directors,
     services: shown,
@@ -115,7 +120,8 @@ function countLines({ servers, moreServers, moreAlike, websites, moreWebsites }:
   return 1 + [servers, websites, moreWebsites, below, moreServers ?? [], moreAlike ?? []].flat().length
 }
 
-function describeProblems({ mark, servers, websites }: ServiceRow): string {
+/** Returns a text that is equal for services with the same problem. A `mark` makes a row the cause or an effect of a fault. */
+function identifyProblems({ mark, servers, websites }: ServiceRow): string {
   return JSON.stringify([
     mark,
     websites.flatMap(({ names, health }) => (health === 'troubled' ? names : [])),
@@ -131,20 +137,25 @@ function rankOf(group: readonly ServiceRow[]): number {
   return 2 * Math.min(1_000, ...faultsOf(group)) + Number(group[0]?.mark === undefined)
 }
 
+/** Returns the numbers of the faults, from 1, that mark the first service of a group or its servers. */
 function faultsOf([first]: readonly ServiceRow[]): number[] {
   return [first, ...(first?.servers ?? [])].flatMap(each => each?.mark?.fault ?? [])
 }
 
 /** Shortens one service. `alike` is the number of further services with the same problem, for which it stands. */
-export function foldService(service: ServiceRow, alike: number, capacity: ServiceFoldLimits): FoldedService {
+export function foldService(service: ServiceRow, alike: number, limits: ServiceFoldLimits): FoldedService {
   const moreAlike = alike === 0 ? undefined : `the same for ${count(alike, 'more service')}`
   if (!hasWebsites(service)) {
-    const folded = foldServers(service.servers, capacity.servers, service.noun)
+    const folded = foldServers(service.servers, limits.servers, service.noun)
     return { ...service, ...folded, websites: [], moreWebsites: [], moreAlike }
   }
-  return { ...service, servers: [], moreServers: undefined, ...foldWebsites(service, capacity), moreAlike }
+  return { ...service, servers: [], moreServers: undefined, ...foldWebsites(service, limits), moreAlike }
 }
 
+/**
+ * Keeps the most urgent servers in their order. If there are more than `max`, the count of the rest takes one of the lines.
+ * A noteworthy server has a problem or an unusual state.
+ */
 function foldServers(
   servers: readonly ServerRow[],
   max: number,
@@ -152,8 +163,8 @@ function foldServers(
 ): Pick<FoldedService, 'servers' | 'moreServers'> {
   const byUrgency = servers.toSorted(orderBy(each => -urgencyOf(each)))
   // If only one server is left without a problem, it has all clients, so it gets the second place.
-  const [last, other] = servers.filter(server => !isNoteworthy(server))
-  if (last && !other) byUrgency.splice(1, 0, last)
+  const [healthy, secondHealthy] = servers.filter(server => !isNoteworthy(server))
+  if (healthy && !secondHealthy) byUrgency.splice(1, 0, healthy)
   const kept = new Set(servers.length <= max ? servers : byUrgency.slice(0, max - 1))
   const rest = servers.filter(server => !kept.has(server))
   const withProblems = rest.filter(isNoteworthy).length
@@ -169,34 +180,40 @@ function foldServers(
   }
 }
 
-const healths: readonly Health[] = ['troubled', 'not checked', 'well']
+const healthsByUrgency: readonly Health[] = ['troubled', 'not checked', 'well']
 
 /** Groups the websites that have the same pools, and keeps as many as fit. Broken ones come first. */
 function foldWebsites(
   { websites, noun }: ServiceRow,
-  capacity: ServiceFoldLimits,
+  limits: ServiceFoldLimits,
 ): Pick<FoldedService, 'websites' | 'moreWebsites'> {
   const identify = ({ names, pools, mark }: WebsiteRow): string =>
     JSON.stringify([names.length === 0, mark, pools.map(({ name, paths }) => [name, paths])])
-  const rankOf = ({ health, mark }: WebsiteRow): number =>
-    10 * healths.indexOf(health) + (mark === undefined ? 9 : severity(mark.state))
+  // Sorts by health, and then by the state of the mark. severity() is lowest for the worst state, and below 9.
+  const rankWebsite = ({ health, mark }: WebsiteRow): number =>
+    10 * healthsByUrgency.indexOf(health) + (mark === undefined ? 9 : severity(mark.state))
   // A website without names serves all other names. It gets no line if it only uses pools of named websites.
-  const named = new Set(websites.flatMap(({ names, pools }) => (names.length > 0 ? namesOf(pools) : [])))
-  const distinct = websites.filter(
-    ({ names, pools }) => names.length > 0 || !pools.every(({ name }) => named.has(name)) || named.size === 0,
+  const poolsOfNamed = new Set(
+    websites.flatMap(({ names, pools }) => (names.length > 0 ? namesOf(pools) : [])),
   )
-  const groups = groupAlike(distinct, identify).toSorted(([one], [other]) => rankOf(one) - rankOf(other))
+  const distinct = websites.filter(
+    ({ names, pools }) =>
+      names.length > 0 || !pools.every(({ name }) => poolsOfNamed.has(name)) || poolsOfNamed.size === 0,
+  )
+  const groups = groupAlike(distinct, identify).toSorted(
+    ([one], [other]) => rankWebsite(one) - rankWebsite(other),
+  )
   const { length: broken } = groups.filter(([{ health }]) => health === 'troubled')
   const shown = groups.slice(
     0,
-    broken === 0 ? capacity.websites : Math.min(capacity.websites, broken + capacity.besideProblem),
+    broken === 0 ? limits.websites : Math.min(limits.websites, broken + limits.besideProblem),
   )
   const foldPool = (pool: PoolRow) => {
     const hasProblem: boolean = !pool.isUnused && pool.servers.some(isNoteworthy)
     return {
       ...pool,
       summary: describePool(pool),
-      ...foldServers(hasProblem ? pool.servers : [], capacity.servers, noun),
+      ...foldServers(hasProblem ? pool.servers : [], limits.servers, noun),
     }
   }
   return {
@@ -211,7 +228,7 @@ function foldWebsites(
       const measured = same.length === 1 && same[0].traffic !== undefined ? same : pools
       return { title, health, mark, pools: byUrgency, traffic: sumRates(measured.map(each => each.traffic)) }
     }),
-    moreWebsites: describeRest(groups.slice(shown.length).flat(), 'website', healths),
+    moreWebsites: describeRest(groups.slice(shown.length).flat(), 'website', healthsByUrgency),
   }
 }
 
@@ -220,11 +237,15 @@ export function describeRoute({ name, paths, summary }: FoldedWebsite['pools'][n
   return `${paths.length === 0 ? '' : `${joinWords(paths, 2)} to `}${name}: ${summary}`
 }
 
+/** 2 for the cause of a fault, 1 for another noteworthy server, and 0 for the rest. */
 function urgencyOf(server: ServerRow): number {
   return Number(server.mark?.isCause === true) + Number(isNoteworthy(server))
 }
 
-/** Returns the label of a fault mark: its state, and whether this element is the cause of the fault or an effect. */
+/**
+ * Returns the label of a fault mark: its state, and whether this element is the cause of the fault or an effect.
+ * `faults` is the number of all faults. With several, the label has the number of its own.
+ */
 export function describeMark({ state, fault, isCause }: FaultMark, faults: number): string {
   if (faults === 1) return isCause ? `${state}, cause` : `${state}, effect`
   return isCause ? `${state}, fault ${fault}` : `${state}, effect of ${fault}`

@@ -81,7 +81,11 @@ export interface ServerRow extends Marked, Measured, Pick<Server, 'name' | 'inUs
   readonly share: number | undefined
 }
 
-/** Builds the row of a service. Its `branches` are its parts in the balancers, first that of the director with the clients. */
+/**
+ * Builds the row of a service. Its `branches` are its parts in the balancers, first that of the director with the clients.
+ * `marks` has the fault marks by keys such as `service KEY`, `server NAME` or `server NAME KEY`.
+ * A balancer with `proxy` is HAProxy or nginx, and any other is IPVS.
+ */
 export function drawService(
   service: Service,
   marks: Marks,
@@ -115,16 +119,20 @@ export function drawService(
       ]
     }),
   )
-  const all: ServerRow[] = [...pools.values()].flatMap(({ servers }) => servers)
-  const servers: ServerRow[] = balancer.proxy ? uniqueBy(all, ({ name }) => name) : all
+  const serversOfAllPools: ServerRow[] = [...pools.values()].flatMap(({ servers }) => servers)
+  // A backend of a proxy may be in several pools.
+  const servers: ServerRow[] = balancer.proxy
+    ? uniqueBy(serversOfAllPools, ({ name }) => name)
+    : serversOfAllPools
   const websites: WebsiteRow[] = service.websites
     .filter(website => !isRejectingDefaultServer(website))
     .map(website => ({ ...drawWebsite(website, pools, key, marks), traffic: rates.get(website) }))
   const isMissingInTable: boolean = service.pools.some(({ isMissing }) => isMissing)
   const mark = marks.get(`service ${key}`)
-  const isAsked: boolean = test === 'asked' || directors.length === 0
+  // `asked`: a test request went through the VIP.
+  const isTested: boolean = test === 'asked' || directors.length === 0
   // A run for one host sends no test requests, so its IPVS table counts instead, unless the VIP has a fault.
-  const isKnown = isAsked || (isOneHost && branches.length > 0 && !marks.has(`vip ${vip}`))
+  const isKnown = isTested || (isOneHost && branches.length > 0 && !marks.has(`vip ${vip}`))
   const hasProblem =
     mark !== undefined || isMissingInTable || websites.some(({ health }) => health === 'troubled')
   const settings: string = balancer.proxy ? balancer.name : (service.pools[0]?.settings ?? '')
@@ -158,15 +166,20 @@ function isRejectingDefaultServer({ names, access }: Website): boolean {
   return names.length === 0 && access?.every(({ obstacle }) => obstacle === 'no answer') === true
 }
 
+/**
+ * Builds the row of a website. Each of its `routes` leads a path, or all paths, to a pool, or to none if the proxy answers.
+ * It is `well` if each used pool has a server, and no route leads to an unknown pool.
+ */
 function drawWebsite(
   { names, routes }: Website,
-  known: ReadonlyMap<string | undefined, PoolRow>,
+  poolsByName: ReadonlyMap<string | undefined, PoolRow>,
   key: string,
   marks: Marks,
 ): WebsiteRow {
   const pools = [...Map.groupBy(routes, ({ pool }) => pool)].flatMap(([name, same]): PoolRow | [] => {
-    const pool: PoolRow | undefined = known.get(name)
+    const pool: PoolRow | undefined = poolsByName.get(name)
     const paths: string[] = same.flatMap(({ path }) => path ?? [])
+    // If one route to the pool has no path, the row lists none.
     return pool === undefined ? [] : { ...pool, paths: paths.length === same.length ? paths : [] }
   })
   const used: PoolRow[] = pools.filter(({ isUnused }) => !isUnused)
@@ -178,10 +191,11 @@ function drawWebsite(
   const hasProblem: boolean = mark !== undefined || used.some(({ servers }) => servers.some(isNoteworthy))
   const isKnown: boolean =
     used.every(row => row.hasServer === 'yes') &&
-    routes.every(({ pool }) => pool === undefined || known.has(pool))
+    routes.every(({ pool }) => pool === undefined || poolsByName.has(pool))
   return { names, health: hasProblem ? 'troubled' : isKnown ? 'well' : 'not checked', pools, mark }
 }
 
+/** Builds the rows of the servers of one pool. For IPVS, the shares count all `entries`, also those of ended connections. */
 function drawServers(
   servers: readonly Server[],
   key: string,
@@ -196,6 +210,7 @@ function drawServers(
     const { name, inUse, alive, role, weight, configuredWeight, defect } = server
     const state: ServerRow['state'] = isOfProxy ? stateOfBackend(server) : stateInTable(server)
     const count: number | undefined = countOf(server)
+    // The mark of the whole host only applies to a real server of IPVS, and not to a sorry server that is not needed.
     const ofHost: FaultMark | undefined =
       isOfProxy || state === 'standby' ? undefined : marks.get(`server ${name}`)
     return {
@@ -229,6 +244,7 @@ function stateInTable({ inUse, whyUnused, isBackup, isStray }: Server): ServerRo
 /**
  * Returns the word for the state of a server. A server with a fault mark is `in use`: the table only shows that the director
  * uses it, and `up` would also claim that it works.
+ * The order: an outlier, a failed direct request, the role of a working database server, and then the state.
  */
 export function describeServer({ state, fails, outlier, mark, alive, role }: ServerRow): string {
   if (outlier !== undefined) return outlier
@@ -249,17 +265,18 @@ export function hasWebsites({ websites }: Pick<ServiceRow, 'websites'>): boolean
 /** Summarizes a pool: `2 of 3 up`, `2 up, but 1 fails`, `unused`. */
 export function describePool({ servers, isUnused, hasServer }: PoolRow): string {
   if (isUnused) return 'unused'
-  const { length } = servers.filter(
+  // A healthy backup counts as up.
+  const { length: upCount } = servers.filter(
     ({ state, alive }) => state === 'up' || (state === 'standby' && alive === 'yes'),
   )
   if (hasServer === 'unknown') return 'not checked'
   const { fails = [], slow = [] } = Object.groupBy(servers, ({ outlier }) => outlier ?? 'well')
-  const harmful: string[] = [
+  const outliers: string[] = [
     fails.length === 0 ? [] : `${fails.length} ${plural(fails.length, 'fails', 'fail')}`,
     slow.length === 0 ? [] : `${slow.length} ${plural(slow.length, 'is', 'are')} slow`,
   ].flat()
-  const up: string = length === servers.length ? `${length} up` : `${length} of ${servers.length} up`
-  return harmful.length === 0 ? up : `${up}, but ${harmful.join(' and ')}`
+  const up: string = upCount === servers.length ? `${upCount} up` : `${upCount} of ${servers.length} up`
+  return outliers.length === 0 ? up : `${up}, but ${outliers.join(' and ')}`
 }
 
 /** True if a server has a problem or an unusual state, so that the diagram must not omit it. */

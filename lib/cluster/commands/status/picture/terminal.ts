@@ -1,3 +1,7 @@
+/**
+ * Draws the diagram of `lvs-checks status` with box characters: a tree from the clients through VIPs and directors to services.
+ */
+
 import { findMax, orderBy } from '@lvs/host/data'
 import { paint } from '@lvs/plugin/runner'
 import { clean, count, shorten } from '@lvs/plugin/text'
@@ -33,6 +37,7 @@ export function renderTerminal(picture: Picture, style: Style): string[] {
     ...services.map(service => drawService(service, style)),
     ...moreServices.map(service => [service]),
   ]
+  // Attaches the lines of one branch to the trunk of the tree.
   const hang = (lines: readonly string[], isLast = false) =>
     lines.map((line, at) => (at === 0 ? `  ${isLast ? '└' : '├'}─ ` : isLast ? '     ' : '  │  ') + line)
   const above = [...vips.map(vip => drawVips(vip, style)), moreVips ?? []].flat()
@@ -45,7 +50,10 @@ export function renderTerminal(picture: Picture, style: Style): string[] {
   ].map(line => line.trimEnd())
 }
 
-/** Renders a line with its fault mark, within the width of the terminal. The tree takes five columns. */
+/**
+ * Renders a line with its fault mark, within the width of the terminal. The tree takes five columns.
+ * `text` gets the number of columns that the mark leaves.
+ */
 function withMark(text: (columns: number) => string, mark: FaultMark | undefined, style: Style): string {
   const label = mark === undefined ? '' : `${mark.isCause ? '<==' : '<-'} ${describeMark(mark, style.faults)}`
   const columns = width - 5 - (label === '' ? 0 : label.length + 2)
@@ -66,6 +74,7 @@ function addRates(line: string, rates: Rates | undefined, columns: number): stri
   return longer.find(({ length }) => length <= columns) ?? line
 }
 
+/** Draws a group of VIPs with as many addresses as fit, at most four. `holder` says where they are, such as `on lvs1`. */
 function drawVips({ addresses, holder, mark }: VipGroup, style: Style): string {
   const list = (shown: number) => {
     const rest = addresses.length - shown
@@ -77,7 +86,10 @@ function drawVips({ addresses, holder, mark }: VipGroup, style: Style): string {
   return withMark(columns => choices.find(({ length }) => length <= columns) ?? bare, mark, style)
 }
 
-/** Draws the directors, up to three boxes in a row. The line from the clients leads through the first director that has a VIP. */
+/**
+ * Draws the directors: up to three boxes in one row, or four in two rows. Of more, it keeps first the marked ones, and then
+ * those with a VIP (`isActive`).
+ */
 function drawDirectors(directors: readonly DirectorBox[], hasBelow: boolean, style: Style): string[] {
   const urgencyOf = ({ mark, isActive }: DirectorBox) => 2 * Number(mark !== undefined) + Number(isActive)
   const kept = directors.toSorted(orderBy(each => -urgencyOf(each))).slice(0, maxDirectors)
@@ -90,30 +102,35 @@ function drawDirectors(directors: readonly DirectorBox[], hasBelow: boolean, sty
     : [...lines, `  │  ${count(directors.length - shown.length, 'more director')}`]
 }
 
-/** Draws boxes side by side. With `goesOn`, the line continues below them. The cause of a fault has a double frame. */
-function drawRow(row: readonly DirectorBox[], goesOn: boolean, style: Style): string[] {
+/**
+ * Draws boxes side by side. The line from the clients leads through the first director with a VIP, or else through the first box.
+ * The cause of a fault has a double frame.
+ */
+function drawRow(row: readonly DirectorBox[], continuesBelow: boolean, style: Style): string[] {
   const { columns, gap } = row.length > 2 ? narrowBox : wideBox
-  const joined = Math.max(
+  const lineIndex = Math.max(
     0,
     row.findIndex(({ isActive }) => isActive),
   )
   const contents = row.map(box => fillBox(box, columns, style))
   const height = Math.max(...contents.map(({ length }) => length))
   const boxes = row.map(({ mark }, at) => {
+    // An edge has four characters: the left corner, the line, the joint and the right corner.
     const [top = '', bottom = '', side = ''] = mark?.isCause ? ['╔═╧╗', '╚═╤╝', '║'] : ['┌─┴┐', '└─┬┘', '│']
     const edge = ([left, line = '', joint, right]: string, isJoined: boolean) =>
       `${left}${line}${isJoined ? joint : line}${line.repeat(columns)}${right}`
     const inside = Array.from({ length: height }, (_, line) => contents[at]?.[line] ?? ' '.repeat(columns))
     return [
-      edge(top, at === joined),
+      edge(top, at === lineIndex),
       ...inside.map(text => `${side} ${text} ${side}`),
-      edge(bottom, at === joined && goesOn),
+      edge(bottom, at === lineIndex && continuesBelow),
     ]
   })
   const lines = (boxes[0] ?? []).map((_, line) => boxes.map(box => box[line]).join(gap))
-  if (joined === 0) return lines
-  const path = '─'.repeat(joined * (columns + 4 + gap.length) - 1)
-  return [`  └${path}┐`, ...lines, ...(goesOn ? [`  ┌${path}┘`] : [])]
+  if (lineIndex === 0) return lines
+  // The line makes a detour to a later box, and back. The frame and its padding add 4 columns to a box.
+  const path = '─'.repeat(lineIndex * (columns + 4 + gap.length) - 1)
+  return [`  └${path}┐`, ...lines, ...(continuesBelow ? [`  ┌${path}┘`] : [])]
 }
 
 /** Returns the lines inside the box of a director. After a long name, the role gets its own line. */
@@ -131,7 +148,7 @@ function drawService(
   { name, settings, mark, servers, moreServers, websites, moreWebsites, moreAlike, traffic }: FoldedService,
   style: Style,
 ): string[] {
-  const longest = Math.min(
+  const titleWidth = Math.min(
     30,
     findMax(websites, ({ title }) => title.length),
   )
@@ -140,21 +157,23 @@ function drawService(
   return [
     withMark(heading, mark, style),
     ...drawServers(servers, moreServers, '  ', style),
-    ...websites.flatMap(website => drawWebsite(website, longest, style)),
+    ...websites.flatMap(website => drawWebsite(website, titleWidth, style)),
     ...[...moreWebsites, moreAlike].flatMap(each => (each === undefined ? [] : `  ${each}`)),
   ]
 }
 
+/** Draws a website. Only a pool with a problem has `servers`. If there is one, the healthy pools are omitted. */
 function drawWebsite(
   { title, pools, mark, traffic }: FoldedWebsite,
-  longest: number,
+  titleWidth: number,
   style: Style,
 ): string[] {
   const broken = pools.filter(({ servers }) => servers.length > 0).slice(0, terminalFoldLimits.websites)
   const routes: string =
     (broken.length > 0 ? broken : pools).map(describeRoute).join(', ') || 'the proxy answers itself'
   const heading = (columns: number): string => {
-    const whole: string = `  ${broken.length > 0 ? title : title.padEnd(longest)}  ${routes}`
+    const whole: string = `  ${broken.length > 0 ? title : title.padEnd(titleWidth)}  ${routes}`
+    // Beside a mark, pools that do not fit are omitted instead of cut.
     return addRates(whole.length > columns && mark !== undefined ? `  ${title}` : whole, traffic, columns)
   }
   return [
@@ -169,23 +188,25 @@ function drawServers(
   indent: string,
   style: Style,
 ): string[] {
-  const longest = Math.min(22, measureNames(servers))
+  const nameWidth = Math.min(22, measureNames(servers))
   const draw = (server: ServerRow) => (columns: number) =>
-    indent + drawServer(server, longest, columns - indent.length)
+    indent + drawServer(server, nameWidth, columns - indent.length)
   return [
     ...servers.map(server => withMark(draw(server), server.mark, style)),
     ...(more === undefined ? [] : [indent + more]),
   ]
 }
 
-function drawServer(server: ServerRow, longest: number, columns: number): string {
+/** Draws the name, weight, state and share of a server. If the line is too long, the bar is omitted. */
+function drawServer(server: ServerRow, nameWidth: number, columns: number): string {
   const { name, weight, share, traffic } = server
   const state = describeServer(server)
   // The bar has 8 cells of 12.5 % each.
   const filled = Math.round((share ?? 0) / 12.5)
+  // An empty `bar` leaves only the percentage, and undefined omits that too.
   const line = (bar: string | undefined) =>
     [
-      cut(name, longest).padEnd(longest),
+      cut(name, nameWidth).padEnd(nameWidth),
       weight === undefined ? [] : `weight ${weight}`.padEnd(9),
       state === 'unknown' ? [] : state.padEnd(7),
       share === undefined || bar === undefined ? [] : `${bar}${`${share} %`.padStart(5)}`,

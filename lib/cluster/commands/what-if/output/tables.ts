@@ -14,6 +14,7 @@ import { listPastFailovers, type Prediction, stateOf } from '#predict/prediction
 import { formatSeconds } from '#predict/sentences.ts'
 import { verdicts, type WhatIfStyle } from './verdict.ts'
 
+/** Without -v: the maximum number of rows for failures, of rows in another table, and of names in one cell. */
 const max = { failures: 20, rows: 10, names: 3 }
 
 /** Renders one line for each failure. If there are too many, the harmless ones are cut. */
@@ -41,15 +42,17 @@ function summarize(prediction: Prediction): string[] {
   const vipOwners = [...Map.groupBy(concerned, describeVipOwners)].map(
     ([holder, own]) => `${nameSomeVips(own.flatMap(listNames))} on ${holder}`,
   )
-  const left = services.map(({ after }) => after.length)
-  const pools = vipOwners.length > 0 || left.length === 0 ? [] : [describePools(services, left)]
-  const gap = findMax(vips, vip => findOutageSeconds(vip)?.most)
+  // `after` are the servers that get new clients afterwards. The pools are only described if no VIP is.
+  const remainingCounts = services.map(({ after }) => after.length)
+  const pools =
+    vipOwners.length > 0 || remainingCounts.length === 0 ? [] : [describePools(services, remainingCounts)]
+  const outageSeconds = findMax(vips, vip => findOutageSeconds(vip)?.most)
   // Skip the concern about a replica with old data, which does answer. A CRITICAL one without `seconds` counts as lasting.
   const worst = concerns.find(({ values }) => values?.reason !== 'replica-outdated')
   const isLasting = worst?.state === 'CRITICAL' && worst.values?.seconds === undefined
   return [
     [...vipOwners, ...pools].join('; ') || 'no change',
-    isLasting ? 'until a fix' : describeSilence(gap, services),
+    isLasting ? 'until a fix' : describeSilence(outageSeconds, services),
     broken ? `${broken} break` : '',
   ]
 }
@@ -74,13 +77,18 @@ function awaitsLeader({ cause }: PredictedServiceImpact): boolean {
   return cause === 'leader'
 }
 
-function describePools(services: readonly PredictedServiceImpact[], left: readonly number[]): string {
+/** Describes what serves the clients afterwards. `remainingCounts` has the number of servers left in each service. */
+function describePools(
+  services: readonly PredictedServiceImpact[],
+  remainingCounts: readonly number[],
+): string {
   if (services.some(awaitsLeader)) return 'a new leader'
   if (services.some(({ outcome }) => outcome === 'sorry server')) return 'the sorry server'
-  const min = left.reduce((one, other) => Math.min(one, other))
-  return `${left.some(each => each > min) && min > 0 ? 'at least ' : ''}${count(min, nameServers(services))}`
+  const min = remainingCounts.reduce((one, other) => Math.min(one, other))
+  return `${remainingCounts.some(each => each > min) && min > 0 ? 'at least ' : ''}${count(min, nameServers(services))}`
 }
 
+/** Returns the noun for the servers. Only a service behind a proxy has a `pool`. With both kinds, the noun is `server`. */
 function nameServers(services: readonly PredictedServiceImpact[]): string {
   const [noun = 'real server', other] = new Set(
     services.map(({ pool }) => (pool === undefined ? 'real server' : 'backend')),
@@ -99,11 +107,11 @@ function describeVipOwners(result: VipFailoverResult): string {
 /** Renders the owner of each VIP, before and afterwards. VIPs with the same outcome share a line. */
 export function renderVips({ vips }: Prediction, style: WhatIfStyle): string[] {
   const describe = (result: VipFailoverResult) => {
-    const gap = nameVipOwners(result) === undefined ? undefined : findOutageSeconds(result)
+    const outage = nameVipOwners(result) === undefined ? undefined : findOutageSeconds(result)
     return [
       joinWords(result.before) || 'no director',
       describeVipOwners(result),
-      gap ? `up to ${formatSeconds(gap.most)}` : '',
+      outage ? `up to ${formatSeconds(outage.most)}` : '',
     ]
   }
   const alike = groupAlike(vips, vip => describe(vip).join())
@@ -129,6 +137,7 @@ export function renderServices(
   const describe = ({ outcome, before, after }: PredictedServiceImpact) => {
     const names = listSome(uniq(after.map(each => hosts.get(each) ?? each)), limit)
     if (outcome === 'unknown') return 'unknown'
+    // `missing`: the table of the new director lacks the service so far. But a real failover has shown that it works.
     if (outcome === 'missing' && listPastFailovers([prediction]).length > 0) return 'as in the last failover'
     if (outcome === 'sorry server') return 'only the sorry server'
     return after.length === 0
@@ -158,7 +167,9 @@ export function alignColumns(heading: readonly string[], rows: readonly (readonl
   )
 }
 
-/** Returns the first items of a long list, and a line that counts the rest. */
+/**
+ * Returns the first items of a long list, and a line that counts the rest. A single further item is shown instead of that line.
+ */
 export function cutList<Item>(
   items: readonly Item[],
   max: number,

@@ -13,18 +13,20 @@ import type { WhatIfResult } from '#run/what-if.ts'
 import { alignColumns, cutList, renderFailures, renderServices, renderVips } from './tables.ts'
 import { describeLimit, findVerdict, listAllGaps, verdicts, type WhatIfStyle } from './verdict.ts'
 
+/** Without -v: the maximum numbers of concerns, of changes of a reload or a reboot, and of things that were not seen. */
 const max = { concerns: 4, changes: 20, gaps: 6 }
 
 /**
  * Renders the output of `lvs-checks what-if`, the verdict first. Sentences are not wrapped, so that commands can be pasted.
  * If the verdict is safe or degraded (`isAllowed`), the first line also says what it does not cover.
+ * A concern is a finding that keeps a prediction from being simply safe. `isTable` is set if all single failures were predicted.
  */
 export function renderText({ cluster, predictions }: WhatIfResult, style: WhatIfStyle): string {
   const blocks = style.isTable
-    ? renderAll(predictions, cluster, style)
+    ? renderSingleFailures(predictions, cluster, style)
     : [
-        renderWhole(predictions, style),
-        ...predictions.flatMap(prediction => renderOne(prediction, cluster, style)),
+        renderOverallVerdict(predictions, style),
+        ...predictions.flatMap(prediction => renderPrediction(prediction, cluster, style)),
       ]
   const limit = predictions.every(isAllowed) ? describeLimit({ cluster, predictions }) : undefined
   const [[first = '', ...more] = [], ...others] = blocks.filter(({ length }) => length > 0)
@@ -40,8 +42,8 @@ function label(state: State, text: string, style: Pick<WhatIfStyle, 'colour'>): 
   return `${paint(state, style, verdicts[state])}: ${clean(text)}`
 }
 
-/** Renders the verdict of an operation with several steps, which is that of its worst step. */
-function renderWhole(steps: readonly Prediction[], style: WhatIfStyle): string[] {
+/** Renders the verdict of a reload of several directors, which is that of its worst step. One step alone needs none. */
+function renderOverallVerdict(steps: readonly Prediction[], style: WhatIfStyle): string[] {
   if (steps.length < 2) return []
   const state: State = findVerdict(steps)
   const worst: Concern | undefined = steps
@@ -54,7 +56,7 @@ function renderWhole(steps: readonly Prediction[], style: WhatIfStyle): string[]
 }
 
 /** Renders the blocks for all single failures: the verdict or the concerns, and then the table. */
-function renderAll(
+function renderSingleFailures(
   predictions: readonly Prediction[],
   { services }: Cluster,
   style: WhatIfStyle,
@@ -73,7 +75,11 @@ function renderAll(
 }
 
 /** Renders the blocks of one prediction. If a concern says that it cannot predict, and names no VIPs, the tables are omitted. */
-function renderOne(prediction: Prediction, cluster: Cluster, style: WhatIfStyle): (readonly string[])[] {
+function renderPrediction(
+  prediction: Prediction,
+  cluster: Cluster,
+  style: WhatIfStyle,
+): (readonly string[])[] {
   const { condition, outcome, broken, notes, concerns } = prediction
   const state = stateOf(prediction)
   const cannotPredict = concerns.some(
@@ -108,6 +114,7 @@ function renderConcerns(predictions: readonly Prediction[], style: WhatIfStyle):
   const all = predictions
     .flatMap(({ condition, concerns }) => concerns.map(concern => ({ condition, concern })))
     .toSorted(orderBy(each => severity(each.concern.state)))
+  // In the table, concerns with the same reason (`because`) are one mistake, although each failure has its own text.
   const keyOf = ({ rule, state, because, text }: Concern) =>
     `${rule} ${state} ${because ?? ''} ${style.isTable && because ? '' : text}`
   const alike = groupAlike(all, ({ concern }) => keyOf(concern))
@@ -126,7 +133,10 @@ function renderConcerns(predictions: readonly Prediction[], style: WhatIfStyle):
   return [...blocks, rest]
 }
 
-/** Renders advice. Unless `isProven` is true, no fault is known, so no step is called a fix. */
+/**
+ * Renders advice. `place` is the line of keepalived.conf to change. An action that `isLasting` makes a fix survive a reboot.
+ * Unless `isProven` is true, no fault is known, so no step is called a fix.
+ */
 function renderActions(actions: readonly Action[], place?: string, isProven = true): string[] {
   const where = (text: string, at: number) => (at === 0 && place !== undefined ? `${text} (${place})` : text)
   const lines = actions.map(({ kind, text, command, isAlternative, isLasting }, at) => {
@@ -143,6 +153,7 @@ function renderActions(actions: readonly Action[], place?: string, isProven = tr
   return lines.length === 0 && place !== undefined ? [clean(`where: ${place}`)] : lines
 }
 
+/** Renders the table of what differs on the host after a reload or a reboot. */
 function renderChanges({ changes = [], question }: Prediction, style: WhatIfStyle): string[] {
   const { shown, rest } = cutList(changes, max.changes, 'line', style)
   const rows = shown.map(({ effect, subject, detail }) =>
@@ -151,6 +162,7 @@ function renderChanges({ changes = [], question }: Prediction, style: WhatIfStyl
   return [...alignColumns([clean(`on ${question.host}`), ''], rows), ...rest]
 }
 
+/** Renders the numbered steps of planned work, each with its status, such as `done` or `next`. The table has no heading. */
 function renderSteps(steps: readonly WorkStep[]): string[] {
   const rows = steps.flatMap(({ status, action, detail }, at) => [
     [`${at + 1}.`, status, cleanStep(formatAction(action), action.command)],
