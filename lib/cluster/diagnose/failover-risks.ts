@@ -1,6 +1,8 @@
 /**
  * Simulates each single failure of a cluster and keeps the failover risks that do not merely repeat a present fault.
  * This is the part of check_lvs_failover that `status` and `--about redundancy` report.
+ * A concern is one thing that would be wrong after a simulated failure, and a problem is wrong at present.
+ * `situation` is the state from which the simulation starts. `.or(x)` reads an observed value, and gives x if it is unknown.
  */
 
 import { isPaused } from '@lvs/balancers/pools'
@@ -55,7 +57,8 @@ const noTime: Gap = { subject, reason: 'no time was left', actions: [fix('Use a 
 
 /**
  * Finds the failover risks that do not follow from a fault. Returns undefined if the snapshot has nothing to predict from.
- * A concern is one thing that would be wrong after a simulated failure. `accepted` are the rules that the site file turns off.
+ * It simulates the failures, and drops the concerns whose rule the site file turns off (`accepted`) or that repeat a fault.
+ * `isLate`: the run has no time left. A single director has no failover, so it gets no gap.
  */
 export function findFailoverRisks(observed: Cluster): FailoverRisks | undefined {
   const { directors, isLate, problems, accepted } = observed
@@ -72,15 +75,16 @@ export function findFailoverRisks(observed: Cluster): FailoverRisks | undefined 
   const repeated = new Set(
     predictions.flatMap(({ concerns }) => concerns.filter(concern => repeatsFault(concern, problems))),
   )
-  const own: Prediction[] = selectConcerns(predictions, concern => !repeated.has(concern))
-  const { weaknesses: risks } = makeOutlook(own)
+  const kept: Prediction[] = selectConcerns(predictions, concern => !repeated.has(concern))
+  const { weaknesses: risks } = makeOutlook(kept)
   const doubts: FailoverRisk[] = risks.filter(({ state }) => state === 'UNKNOWN')
-  const changing: string[] = namesOf(directors.filter(director => isWorkedOn(director, observed)))
+  const workedOn: string[] = namesOf(directors.filter(director => isWorkedOn(director, observed)))
   const outdatedAgents: string[] = namesOf(directors.filter(director => hasOutdatedAgent(director, observed)))
-  // True if a fault, a change or a missing result may hide a risk.
+  // True if a risk may be hidden: by unsettled roles, work on a director, a repeated fault, a director that was not fully checked
+  // (a lost source of the monitoring does not count), or an uncertain prediction beside any problem.
   const mayHide: boolean =
     unsettled !== undefined ||
-    changing.length + repeated.size > 0 ||
+    workedOn.length + repeated.size > 0 ||
     problems.some(
       ({ place, state, rule }) =>
         place === 'director' && state === 'UNKNOWN' && !hasTrait(rule, 'of monitoring'),
@@ -88,9 +92,9 @@ export function findFailoverRisks(observed: Cluster): FailoverRisks | undefined 
     (problems.length > 0 && doubts.some(({ isByDesign }) => !isByDesign))
   const unproven: FailoverRule[] = isSyncUnproven(cluster) ? ['sync-would-not-help'] : []
   return {
-    isChanging: changing.length > 0,
-    waiting: listRiskKeys(own).difference(
-      listRiskKeys(selectConcerns(own, (concern, prediction) => !involves(prediction, concern, changing))),
+    isChanging: workedOn.length > 0,
+    waiting: listRiskKeys(kept).difference(
+      listRiskKeys(selectConcerns(kept, (concern, prediction) => !involves(prediction, concern, workedOn))),
     ),
     undecided: mayHide ? 'all' : unproven.filter(rule => !accepted.includes(rule)),
     weaknesses: risks.filter(isRisk),
@@ -131,7 +135,9 @@ function selectConcerns(
   }))
 }
 
-/** Returns the gap that says why a failover cannot be fully predicted. Only the first reason is reported. */
+/**
+ * Returns the gap that says why a failover cannot be fully predicted: an outdated agent, unsettled roles, or an uncertain risk.
+ */
 function listUnseen(
   outdatedAgents: readonly string[],
   unsettled: string | undefined,
@@ -161,7 +167,7 @@ function isWorkedOn({ name, isPlanned, next }: Director, { weighed }: Cluster): 
   return isPlanned || (next !== undefined && !isOverdue)
 }
 
-/** True if the agent of this director works, but does not describe the trackers. */
+/** True if the agent of this director works, but sends no description, or one without the details of the trackers (`conduct`). */
 function hasOutdatedAgent({ name, description, model, isUp }: Director, { problems }: Cluster): boolean {
   if (description !== undefined)
     return model.instances.some(({ candidate }) => candidate?.conduct === undefined)
@@ -169,7 +175,7 @@ function hasOutdatedAgent({ name, description, model, isUp }: Director, { proble
 }
 
 /**
- * Predicts each single failure while the roles are broken or changing.
+ * Predicts each single failure while the roles are broken or changing, or nothing if every prediction would be in doubt.
  * It only keeps the concerns that would remain after the roles are repaired. The loss of a server does not depend on the roles.
  */
 function predictLasting(cluster: Cluster): Prediction[] {
@@ -179,23 +185,26 @@ function predictLasting(cluster: Cluster): Prediction[] {
   const isVacant = ({ holders, isCertain }: Vip): boolean => isCertain && holders.length === 0
   const isLasting = (concern: Concern, { question }: Prediction): boolean => {
     const { about, values } = concern
+    // A VIP that no director has is a present fault.
     if (about.vips?.length && about.vips.map(cluster.findVip).every(isVacant)) return false
-    // A failing tracker and a broken hop on the path belong to one director. They last even if the repair moves the VIP.
+    // The unnoticed death of a program is only kept if a tracker of that director still fails after the repair.
     if ('program' in question) return Boolean(findSimulated(situation, about.host ?? '')?.failing.length)
+    // A broken `hop` on the path of the clients belongs to one director. It lasts even if the repair moves the VIP.
     return values?.hop !== undefined || afterRepair.has(keyOf(concern))
   }
   return [...selectConcerns(predictDirectorFailures(cluster), isLasting), ...predictServerFailures(cluster)]
 }
 
 /**
- * Returns the situation after each director has come back, and each reported tracker has recovered.
- * No check reports a failing process, file or BFD session that only changes a priority, so those keep failing.
+ * Returns the situation after each director has come back and gets all adverts, and each reported tracker has recovered.
+ * No check reports a failing process, file or BFD session that only changes a priority, so those keep failing, except in FAULT.
+ * So do the scripts that only the leader of a database passes (`leaderships`), on the other directors.
  */
-function repairRoles({ situation, leaderships, vips, directors: observed }: Cluster): SimulatedCluster {
+function repairRoles({ situation, leaderships, vips, directors: hosts }: Cluster): SimulatedCluster {
   // Use the connection table only if each VIP has had one owner for a while. Otherwise it says nothing about the sync.
   const isSteady: boolean =
     vips.every(({ holders }) => holders.length === 1) &&
-    !observed.some(({ instances }) => instances.or([]).some(({ isJustTaken }) => isJustTaken))
+    !hosts.some(({ instances }) => instances.or([]).some(({ isJustTaken }) => isJustTaken))
   const directors = situation.directors.map((director): SimulatedDirector => {
     const { model, instances, failing } = director
     const isInFault: boolean = Object.values(instances).some(({ role }) => role === 'FAULT')
@@ -237,13 +246,13 @@ function predictAsConfigured(cluster: Cluster, isSettled: boolean): Prediction[]
   const isOfDrain = (concern: Concern): boolean =>
     (hasTrait(concern.rule, 'of draining') || lacksBackends(concern)) &&
     (concern.about.services ?? []).every(key => draining.has(key))
-  const isLasting = (concern: Concern): boolean => concern.rule !== 'table-unknown' && !isOfDrain(concern)
+  const isKept = (concern: Concern): boolean => concern.rule !== 'table-unknown' && !isOfDrain(concern)
   const predict = isSettled ? predictFailures : predictLasting
-  return selectConcerns(predict({ ...cluster, situation: { directors } }), isLasting)
+  return selectConcerns(predict({ ...cluster, situation: { directors } }), isKept)
 }
 
 /**
- * True if connection sync is configured, but no director shows synced connections.
+ * True if connection sync is configured, but no director has a copy of a connection that has ended (`endedCopies`).
  * Only connections show whether their copies arrive, and a quiet hour must not end the alarm.
  */
 function isSyncUnproven({ situation: { directors } }: Cluster): boolean {
@@ -255,7 +264,9 @@ function isSyncUnproven({ situation: { directors } }: Cluster): boolean {
 /** The kinds of subject by which a concern is compared with a problem. */
 const subjects = ['vips', 'services', 'websites', 'trackers'] as const
 
-/** The components whose faults lead to a concern with this reason. Without a reason, its rule names them. */
+/**
+ * The components whose faults lead to a concern with this `reason`; none for any other. Without a reason, its rule names them.
+ */
 const origins: Readonly<Partial<Record<ReasonId, readonly ClusterComponent[]>>> = {
   FAULT: ofElection,
   deaf: ['adverts'],
@@ -270,12 +281,15 @@ function listOrigins({ rule }: Concern): readonly ClusterComponent[] | undefined
   return findRule('check_lvs_failover', rule)?.followsFrom
 }
 
-/** True if a concern says that a pool of a proxy would have too few servers. */
+/** True if a concern says that a pool of a proxy would have too few servers. All such rules share the array `ofServers`. */
 function lacksBackends(concern: Concern): boolean {
   return concern.about.backEnds !== undefined && listOrigins(concern) === ofServers
 }
 
-/** True if a concern only repeats a present fault, and would not remain after its repair. */
+/**
+ * True if a concern only repeats a present fault, and would not remain after its repair. `isPresent`: clients have it already.
+ * The `reason` of a concern is a word such as `deaf`, or the rule id of the problem from which it follows.
+ */
 function repeatsFault(concern: Concern, problems: readonly Problem[]): boolean {
   const { state, about, values: { reason, isPresent } = {} } = concern
   if (isPresent) return true
@@ -294,6 +308,10 @@ function repeatsFault(concern: Concern, problems: readonly Problem[]): boolean {
   )
 }
 
+/**
+ * True if the rule of a problem lists the concern under `explains`, as `RULE` or `RULE:REASON`, and they share their subjects.
+ * A concern about servers has a `cause` instead of a `reason`. A problem without a list of subjects `covers` all.
+ */
 function explains(problem: Problem, { rule, about, values = {} }: Concern): boolean {
   return (
     isListedInExplains(findLinks(problem.check, problem), { rule, variant: values.reason ?? values.cause }) &&
@@ -303,6 +321,7 @@ function explains(problem: Problem, { rule, about, values = {} }: Concern): bool
   )
 }
 
+/** True if a problem `shows` the failure of a component that leads to this concern, or makes one fail (`breaks`). */
 function mayCause(problem: Problem, concern: Concern): boolean {
   const { about, values: { reason } = {} } = concern
   const parts: readonly ClusterComponent[] = (reason ? origins[reason] : listOrigins(concern)) ?? []
@@ -311,7 +330,7 @@ function mayCause(problem: Problem, concern: Concern): boolean {
   return isSimulated && parts.some(part => problem.shows === part || problem.breaks?.includes(part))
 }
 
-/** Lists the reasons why the roles of the directors are broken or changing. */
+/** Lists the reasons why the roles of the directors are broken or changing. `stuck` instances need a restart of keepalived. */
 function* listUnsettledRoles(cluster: Cluster): Generator<string> {
   const { situation, directors, leaderships, problems } = cluster
   for (const { name, keepalived } of situation.directors) {
@@ -324,6 +343,7 @@ function* listUnsettledRoles(cluster: Cluster): Generator<string> {
   for (const { host } of problems.filter(contradictsRoles))
     yield `the VIPs of ${host} may not follow its roles`
   for (const director of situation.directors) {
+    // A script that only the leader of a database passes always fails on the other directors.
     const failing = director.failing.filter(({ name }) => !leaderships.some(({ script }) => script === name))
     for (const watch of director.model.instances.flatMap(listWatches))
       if (failing.some(ref => isSameTracker(ref, watch)))
@@ -347,7 +367,10 @@ function* listUnsettledRoles(cluster: Cluster): Generator<string> {
   yield* listDueTakeovers(cluster)
 }
 
-/** Lists the directors that have come back, and will take a VIP when their preempt_delay has ended. */
+/**
+ * Lists the directors that have come back, and will take a VIP when their preempt_delay has ended.
+ * The first VIP identifies an instance across directors. Without a MASTER, no priority exceeds the default of 255.
+ */
 function listDueTakeovers({ situation: { directors } }: Cluster): string[] {
   const all = directors.flatMap(({ name: host, model, instances }) =>
     model.instances.flatMap(({ name, candidate, vips: [vip] }) =>

@@ -1,4 +1,7 @@
-/** Explains why keepalived keeps a real server that fails its clients: its health check tests something else. */
+/**
+ * Explains why keepalived keeps a real server that fails its clients: its health check tests something else. A problem with the
+ * place `service` is a failed test request: its `host` is the VIP, and `values.reason` the rule of most failures.
+ */
 
 import { keyForClients } from '#load/plan/address-index.ts'
 import type { Cluster } from '#model/cluster.ts'
@@ -10,8 +13,9 @@ import type { ConfiguredServer, HealthCheck, PageRequest } from '#wire/layout.ts
 import type { HealthCheckDifference, HealthCheckDisagreement } from './details.ts'
 
 /**
- * Compares the health checks of a fault with the test requests of the monitoring host.
- * Returns undefined unless they disagree for a known reason.
+ * Compares the health checks of a fault with the test requests of the monitoring host. Returns undefined unless they disagree for
+ * a known reason. It skips the request for a single website, and a cause that check_ipvs_drift has found on the director.
+ * `uncertain` are the consequences that may have another cause. A request that shows `program` went directly to a real server.
  */
 export function findDisagreement(fault: Fault, cluster: Cluster): HealthCheckDisagreement | undefined {
   const { cause, uncertain } = fault
@@ -28,8 +32,9 @@ export function findDisagreement(fault: Fault, cluster: Cluster): HealthCheckDis
 }
 
 /**
- * Finds health checks that miss a failure which clients see.
- * keepalived may not have noticed the failure yet, so a health check is only blind if it does not test what has failed.
+ * Finds health checks that miss a failure which clients see. The VIP needs exactly one owner, which still uses the failing
+ * servers, and all their health checks must differ from the request in the same way. keepalived may not have noticed the failure
+ * yet, so a health check is only blind if it does not test what has failed.
  */
 function findBlindHealthCheck(
   symptom: Problem,
@@ -41,24 +46,27 @@ function findBlindHealthCheck(
   const [holder, ...others] = findVip(symptom.host).holders
   const { reason } = symptom.values
   if (service === undefined || holder === undefined || others.length > 0) return undefined
-  // No health check goes through the VIP, so none could see the wrong source address of a response.
+  // Slow responses and certificates are not compared.
+  // No health check goes through the VIP, so none could see a wrong source address.
   if (symptom.clients === 'slow' || reason === 'wrong-source' || hasTrait(reason, 'certificate'))
     return undefined
-  const isAnswer = hasTrait(reason, 'answered')
+  const hasResponded = hasTrait(reason, 'answered')
   const isProgram = cause.place === 'real server' && cause.breaks?.includes('program') === true
-  const named = symptom.servers ?? (isProgram ? cause.servers : undefined)
-  // Only a real server can give a wrong response, even if none was tested directly.
-  const isAnyServer = cause.place === 'service' && isAnswer && symptom.rule !== 'vip-failed'
-  if (named === undefined && !isAnyServer) return undefined
+  // The failing servers: those that fail a direct request too, or the one whose program is the cause.
+  const suspects = symptom.servers ?? (isProgram ? cause.servers : undefined)
+  // Only a real server can give a wrong response, so all are suspects if none was tested directly. With `vip-failed`, they were.
+  const isAnyServer = cause.place === 'service' && hasResponded && symptom.rule !== 'vip-failed'
+  if (suspects === undefined && !isAnyServer) return undefined
   const used = listUsedServerAddresses(holder, service, cluster)
   const failing = service.servers.filter(
-    ({ address, isSorry }) => !isSorry && used?.has(address) && named?.has(index.nameOf(address)) !== false,
+    ({ address, isSorry }) =>
+      !isSorry && used?.has(address) && suspects?.has(index.nameOf(address)) !== false,
   )
   const isContent = hasTrait(reason, 'wrong content')
-  const isConnected = isAnswer || symptom.values.isConnected === true
-  const found = failing.map(server => findBlindSpot(server, service, isConnected, isContent))
-  const [gap] = found
-  if (gap === undefined || !areEqual(found)) return undefined
+  const isConnected = hasResponded || symptom.values.isConnected === true
+  const differences = failing.map(server => findBlindSpot(server, service, isConnected, isContent))
+  const [gap] = differences
+  if (gap === undefined || !areEqual(differences)) return undefined
   return {
     service,
     servers: failing.map(({ address }) => index.nameOf(address)),
@@ -68,7 +76,8 @@ function findBlindHealthCheck(
 }
 
 /**
- * Returns the first way in which the health checks of a server differ from the request of a client.
+ * Returns the first way in which the health checks of a server differ from the request of a client: in the endpoint, the
+ * protocol, or the request. Returns undefined if they do not, or if that is unknown, as with several checks beyond TCP_CHECK.
  * `isConnected`: the failing request has got a connection. `isContent`: its status was right, but its content wrong.
  */
 function findBlindSpot(
@@ -80,7 +89,7 @@ function findBlindSpot(
   const { checks } = server
   if (checks === undefined) return undefined
   if (checks.length === 0) return { of: 'no check' }
-  // A script or a file may know anything.
+  // A health check without an address is a script, a file or BFD, which may test anything.
   if (checks.some(({ address }) => address === undefined)) return undefined
   const onSameEndpoint = checks.filter(check => comparePlace(check, server, service).length === 0)
   if (onSameEndpoint.length === 0) return checks.flatMap(check => comparePlace(check, server, service))[0]

@@ -10,11 +10,13 @@ import type { Cluster } from '#model/cluster.ts'
 import { chooseSsCommand } from '#model/names.ts'
 import { isUnanswered, type PlacedAction, type Problem } from '#model/problem.ts'
 
+/** `where` follows the label: `on lvs1, as root`. Without `words`, the command needs no explanation. */
 type PlaceToInspect = readonly [where: string, command: string, words?: string]
 
 /**
- * Lists the steps for a failure without a known cause. Each step shows something that this run has not seen.
- * `first` is the label of the first step.
+ * Lists the steps for a failure without a known cause. Each step shows something that this run has not seen: the checks as root
+ * on the hosts that were not fully examined, the log of the program, and tcpdump. `failing` are the failed requests, of which the
+ * first gives the VIP and the service. `first` is the label of the first step.
  */
 export function listPlacesToInspect(
   failing: readonly Problem[],
@@ -22,7 +24,7 @@ export function listPlacesToInspect(
   first = 'next step',
 ): PlacedAction[] {
   const { index, findVip } = cluster
-  // The hosts on which root would see more: their agent is silent, or could not read the firewall (`filterGrant`).
+  // The hosts on which root would see more: their agent is not known to work, or could not read the firewall (`filterGrant`).
   const unexamined = new Set(
     [...cluster.directors, ...cluster.realServers].flatMap(({ name, agent, filterGrant }) =>
       agent.or(false) && filterGrant === undefined ? [] : name,
@@ -30,8 +32,8 @@ export function listPlacesToInspect(
   )
   const [vip = failing[0]?.host ?? ''] = failing[0]?.vips ?? []
   const [service] = failing[0]?.services ?? []
-  const holding = findVip(vip).holders
-  const directors = holding.length > 0 ? holding : namesOf(cluster.directors)
+  const vipOwners = findVip(vip).holders
+  const directors = vipOwners.length > 0 ? vipOwners : namesOf(cluster.directors)
   const servers = uniq(
     failing.flatMap(({ services = [] }) => [...services].flatMap(service => index.serversOf(service))),
   )
@@ -45,25 +47,25 @@ export function listPlacesToInspect(
       server => index.nameOf(server.address) === name && service.findDirect(server)?.answers,
     ) === true
   const serving = isLocal ? directors : servers.filter(name => !isCleared(name))
-  const sockets = service && chooseSsCommand(service) + (isLocal ? ` sport = :${service.port}` : '')
-  const own = cluster
+  const ssCommand = service && chooseSsCommand(service) + (isLocal ? ` sport = :${service.port}` : '')
+  const daemon = cluster
     .findDirector(directors[0])
     ?.programs.find(program => service && program.services.includes(service.key))
-  const log: string | undefined = own && formatLogCommand(own)
-  const program: PlaceToInspect[] =
+  const log: string | undefined = daemon && formatLogCommand(daemon)
+  const logSteps: PlaceToInspect[] =
     log !== undefined
-      ? [[on(serving), log, `Read the log of ${own?.name}`]]
-      : sockets && serving.length > 0
-        ? [[on(serving), sockets, 'Find the program, and read its log']]
+      ? [[on(serving), log, `Read the log of ${daemon?.name}`]]
+      : ssCommand && serving.length > 0
+        ? [[on(serving), ssCommand, 'Find the program, and read its log']]
         : []
   // A wrong response proves that the network path works.
-  if (failing[0]?.shows === 'content' && program.length > 0) return makeSteps(program, first)
-  const examine = isLocal
+  if (failing[0]?.shows === 'content' && logSteps.length > 0) return makeSteps(logSteps, first)
+  const checkCommand = isLocal
     ? `lvs-checks check_lvs_realserver --local-service ${quoteWord(shortenKey(service.key))} --firewall`
     : 'lvs-checks status'
-  const unseen = [directors, servers]
+  const checkSteps = [directors, servers]
     .map(hosts => hosts.filter(name => unexamined.has(name)))
-    .flatMap((hosts): PlaceToInspect[] => (hosts.length === 0 ? [] : [[on(hosts), examine]]))
+    .flatMap((hosts): PlaceToInspect[] => (hosts.length === 0 ? [] : [[on(hosts), checkCommand]]))
   const packets = `host ${vip}${service?.port === undefined ? '' : ` and port ${service.port}`}`
   const watch: PlaceToInspect = [
     on(directors),
@@ -71,7 +73,7 @@ export function listPlacesToInspect(
     'Watch whether requests arrive and answers leave',
   ]
   // With IPVS, tcpdump comes first, because it shows whether the director or a real server refuses.
-  return makeSteps([...unseen, ...(isLocal ? [...program, watch] : [watch, ...program])], first)
+  return makeSteps([...checkSteps, ...(isLocal ? [...logSteps, watch] : [watch, ...logSteps])], first)
 }
 
 function makeSteps(places: readonly PlaceToInspect[], first: string): PlacedAction[] {
@@ -82,8 +84,9 @@ function makeSteps(places: readonly PlaceToInspect[], first: string): PlacedActi
 }
 
 /**
- * Suggests the option for the PROXY protocol if all connections break off.
- * A server closes each connection that lacks the header it expects, and keepalived cannot send the header either.
+ * Suggests the option for the PROXY protocol if all connections break off. A server closes each connection that lacks the header
+ * it expects, and keepalived cannot send the header either. The header is no suspect if the test request sends it or uses DNS or
+ * UDP (`question`), or if a health check requests a page on that port.
  */
 export function adviseOnProxy({ clients, rule, values, services }: Problem): Action[] {
   const [service] = services ?? []

@@ -26,14 +26,17 @@ export interface RatedCertificate extends Certificate {
   readonly state: State
 }
 
-/** Rates the certificates that a check has seen by the days that they have left, worst first. */
+/**
+ * Rates the certificates that a check has seen by the days that they have left, worst first.
+ * `limits` has the thresholds in days, and the state that the user has chosen for the rule, if any.
+ */
 export function rateCertificates({ certificates, ended }: Cluster): RatedCertificate[] {
   const rated = certificates.flatMap(({ chain, ...each }): RatedCertificate[] => {
     if (chain === undefined) return []
-    const { warning, critical, state: chosen } = each.limits
+    const { warning, critical, state: chosenState } = each.limits
     const days: number = (chain.end - ended) / dayMs
     const level: State = days < critical ? 'CRITICAL' : days < warning ? 'WARNING' : 'OK'
-    return [{ ...each, chain, days, state: level === 'OK' ? level : (chosen ?? level) }]
+    return [{ ...each, chain, days, state: level === 'OK' ? level : (chosenState ?? level) }]
   })
   return rated.toSorted(
     orderBy(
@@ -43,7 +46,11 @@ export function rateCertificates({ certificates, ended }: Cluster): RatedCertifi
   )
 }
 
-/** Returns the verdict for `--certificates only`. Its first line is the whole notification. */
+/**
+ * Returns the verdict for `--certificates only`. Its first line is the whole notification. It reports the expiring certificates.
+ * Without any, it is UNKNOWN if the certificate of a service was never seen on any host.
+ * Otherwise it is OK, and names the next one.
+ */
 export function judgeCertificates(cluster: Cluster): Finding {
   const rated: RatedCertificate[] = rateCertificates(cluster)
   // Count a certificate once if both the request of a service and that of one of its websites have met it.
@@ -62,28 +69,31 @@ export function judgeCertificates(cluster: Cluster): Finding {
     const children = others.slice(0, maxListed).map(other => reportExpiring(other, cluster))
     return { ...reportExpiring(worst, cluster, more), children }
   }
-  const seen = new Set(rated.flatMap(({ service, website }) => (website ? [] : service)))
-  const unseen: Certificate[] = cluster.certificates.filter(({ chain }) => chain === undefined)
-  const [first] = rated.toSorted((one, other) => one.days - other.days)
-  const unknown = unseen.find(({ service }) => !seen.has(service))
-  if (first === undefined || unknown !== undefined) {
-    const subject: string = unknown ? `the certificate of ${namePlace(unknown, cluster)}` : 'any certificate'
+  const seenServices = new Set(rated.flatMap(({ service, website }) => (website ? [] : service)))
+  const neverSeen: Certificate[] = cluster.certificates.filter(({ chain }) => chain === undefined)
+  const [soonest] = rated.toSorted((one, other) => one.days - other.days)
+  const unseen = neverSeen.find(({ service }) => !seenServices.has(service))
+  if (soonest === undefined || unseen !== undefined) {
+    const subject: string = unseen ? `the certificate of ${namePlace(unseen, cluster)}` : 'any certificate'
     const status: string = writeCommandLine('status', cluster.naming)
     return state('UNKNOWN', sanitizeForNotification(`The check cannot see ${subject}`), {
       actions: [inspect('Look for the reason on the monitoring host', status)],
     })
   }
-  const old: RatedCertificate[] = rated.filter(({ time }) => time !== cluster.ended)
-  const hidden: string[] = [...old, ...unseen].map(each => each.host ?? namePlace(each, cluster))
-  const next: string = `${nameCertificate(first, cluster)} ${describeEnd(first, cluster)}`
+  const saved: RatedCertificate[] = rated.filter(({ time }) => time !== cluster.ended)
+  const gaps: string[] = [...saved, ...neverSeen].map(each => each.host ?? namePlace(each, cluster))
+  const next: string = `${nameCertificate(soonest, cluster)} ${describeEnd(soonest, cluster)}`
   const text: string = `No certificate needs a renewal yet. The ${next}`
   const past: string = `The check cannot see a certificate now. The last known ${next}`
-  return old.length === rated.length
+  return saved.length === rated.length
     ? state('OK', sanitizeForNotification(past))
-    : state('OK', sanitizeForNotification(text + mentionGaps(uniq(hidden))))
+    : state('OK', sanitizeForNotification(text + mentionGaps(uniq(gaps))))
 }
 
-/** Reports an expiring certificate. `certificates` are those of one service or website, worst first. */
+/**
+ * Reports an expiring certificate. `certificates` are those of one service or website on all its hosts, worst first.
+ * The fix is a reload if a renewed file waits for one, or else a copy from a host that has the new one, or else a renewal.
+ */
 function reportExpiring(certificates: NonEmpty<RatedCertificate>, cluster: Cluster, more = ''): Finding {
   const [worst] = certificates
   const alike: RatedCertificate[] = certificates.filter(({ chain }) => chain.end === worst.chain.end)
@@ -105,6 +115,7 @@ function reportExpiring(certificates: NonEmpty<RatedCertificate>, cluster: Clust
         : `${worst.chain.issuer ? 'Get a new chain from the issuer' : 'Renew it'}, and reload the service`,
     )
   const latest: RatedCertificate = alike.reduce((one, other) => (other.time > one.time ? other : one))
+  // The text only names the hosts if others have another certificate.
   const name: string = nameCertificate(worst, cluster, alike.length < certificates.length ? hosts : [])
   const text: string = `The ${name} ${describeEnd(latest, cluster)}${more}. ${action.text}`
   return {
@@ -123,6 +134,7 @@ function reportExpiring(certificates: NonEmpty<RatedCertificate>, cluster: Clust
 /**
  * Names a certificate, such as `certificate of www.example.com at 192.0.2.10:443` or
  * `root certificate of www.example.com on web2`.
+ * `issuer` is `intermediate` or `root` if that certificate expires before the server's own. `subject` may be empty.
  */
 function nameCertificate(
   certificate: RatedCertificate,

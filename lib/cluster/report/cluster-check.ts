@@ -1,4 +1,7 @@
-/** Turns the model of a cluster into the result of check_lvs_cluster: its state, text and perfdata. */
+/**
+ * Turns the model of a cluster into the result of check_lvs_cluster: its state, text and perfdata. A fault has a `cause`, the
+ * same problem on each host (`alike`), and `consequences`. `cluster.failure` says why nothing was checked.
+ */
 
 import { type Action, aboutAll, inspect } from '@lvs/host/findings'
 import { group, type Metric, state } from '@lvs/plugin'
@@ -20,35 +23,43 @@ import { describeUntested, listTestedStandbys } from './sentences/local-services
 import { formatMoment, makeTimeline } from './sentences/timeline.ts'
 import { type Summary, summarizeCluster } from './summary.ts'
 
+/** The most faults, consequences or events that one list of a result names. */
 const maxListed = 20
 
-/** Returns the verdict on a whole cluster, with the advice about its site file. */
+/**
+ * Returns the verdict on a whole cluster, with the advice about its site file.
+ * For a generated service (`isService`), failures of real clients only count once they have lasted long enough to notify.
+ */
 export function judgeCluster(cluster: Cluster, options: ClusterOptions): Finding {
   const finding: Finding = judgeFaults(
     isService(options) ? { ...withoutBriefFailures(cluster), isForNotification: true } : cluster,
     options,
   )
-  const all: string[] = [...cluster.notes, ...noteAge(cluster.age, finding.state)]
+  const allNotes: string[] = [...cluster.notes, ...noteAge(cluster.age, finding.state)]
   // Without -v and JSON, an alarm must fit into the few lines of a notification.
   const isNotification: boolean = finding.state !== 'OK' && isBrief(options)
   const maxNotes: number = isNotification
     ? Math.max(0, maxBodyLines - (finding.explanation?.length ?? 0))
-    : all.length
+    : allNotes.length
   const notes: string[] =
-    options.about === undefined ? all : all.slice(0, maxNotes).map(sanitizeForNotification)
+    options.about === undefined ? allNotes : allNotes.slice(0, maxNotes).map(sanitizeForNotification)
   return notes.length === 0 ? finding : { ...finding, notes }
 }
 
-/** The longest first line with `isWhole`. The renderer cuts a longer one. */
+/** The longest first line of a finding with `isWhole`, which may exceed the usual length. The renderer cuts a longer one. */
 const maxWholeLength: number = 400
 
-/** Reports the faults of a cluster. Notifications often show only the first line, so it contains the fix if there is room. */
+/**
+ * Returns the result for `--standby`, for `--about`, or else for all faults, of which the first one gets the first line.
+ * Notifications often show only that line, so it contains the fix if there is room.
+ */
 function judgeFaults(cluster: Cluster, options: ClusterOptions): Finding {
   const { about } = options
+  // The second argument simulates each single failure, which Clients and --standby do not report.
   const summary = summarizeCluster(cluster, about !== 'clients' && !options.standby)
   if (options.standby && cluster.failure === undefined) return judgeStandbys(summary)
   const { causes, sentence, remarks, unknowns } = summary
-  const [first] = causes
+  const [firstFault] = causes
   const metrics = cluster.failure === undefined ? metricsOf(summary, options) : []
   const write = about === undefined ? String : sanitizeForNotification
   const history = options.since === undefined ? [] : listHistory(cluster, options.since, write)
@@ -57,11 +68,12 @@ function judgeFaults(cluster: Cluster, options: ClusterOptions): Finding {
     const finding = handOver(judgeQuestion(summary, options), cluster, options)
     return { ...finding, metrics, children: [...finding.children, ...history] }
   }
+  // `unknowns` are remarks about the directors whose configuration is unknown.
   const notes = [
     ...remarks.map(remark => state('OK', remark)),
     ...unknowns.map(unknown => state('UNKNOWN', unknown)),
   ]
-  if (first === undefined) {
+  if (firstFault === undefined) {
     // The remarks need -v, except during maintenance.
     const [details, shown] = cluster.planned.length > 0 ? [[], notes] : [[...remarks, ...unknowns], []]
     return state('OK', `${cluster.name}: ${sentence}`, {
@@ -72,22 +84,22 @@ function judgeFaults(cluster: Cluster, options: ClusterOptions): Finding {
     })
   }
   const more = causes.length > 1 ? ` (and ${count(causes.length - 1, 'more fault')})` : ''
-  const { line, rest } = summary.explain(first).write(more)
-  const [step] = listActions(first, summary).map(action =>
+  const { line, rest } = summary.explain(firstFault).write(more)
+  const [withStep] = listActions(firstFault, summary).map(action =>
     fitsFirstLine(action) ? `${line}. ${formatAction(action)}` : line,
   )
-  const main = reportCause(first, summary)
+  const main = reportCause(firstFault, summary)
   const others = causes
     .slice(1, maxListed)
     .map((cause, at) => reportCause(cause, summary, `fault ${at + 2}: `))
   // With --regenerate, no other generated service shows the fix, and the e-mail of Nagios has only the first line.
   // So that line keeps the step, even beyond the usual length.
   const isWhole: boolean =
-    options.regenerate !== undefined && step !== undefined && step.length <= maxWholeLength
+    options.regenerate !== undefined && withStep !== undefined && withStep.length <= maxWholeLength
   return {
     ...main,
     state: summary.state,
-    text: step !== undefined && (isWhole || step.length <= usualFreeLength) ? step : line,
+    text: withStep !== undefined && (isWhole || withStep.length <= usualFreeLength) ? withStep : line,
     ...(isWhole && { isWhole }),
     explanation: [...rest, ...summary.basis],
     metrics,
@@ -133,12 +145,13 @@ function listHistory(cluster: Cluster, seconds: number, write: (line: string) =>
   return [state('OK', 'what has happened', { children: lines.map(line => state('OK', write(line))) })]
 }
 
+/** Returns the perfdata. `alarms` counts the single checks that are not OK. Redundancy and --configuration show no traffic. */
 function metricsOf({ cluster, causes, alarms }: Summary, { about }: ClusterOptions): Metric[] {
-  const isAboutClients: boolean = about !== 'redundancy' && !cluster.isOnlyConfiguration
+  const hasTraffic: boolean = about !== 'redundancy' && !cluster.isOnlyConfiguration
   return [
     { label: 'faults', value: causes.length, unit: '', min: 0 },
     { label: 'alarms', value: alarms, unit: '', min: 0, max: cluster.results.length },
-    ...(isAboutClients ? listTrafficMetrics(cluster) : []),
+    ...(hasTraffic ? listTrafficMetrics(cluster) : []),
   ]
 }
 

@@ -1,4 +1,9 @@
-/** Writes the text for one fault: who is affected, the cause, its effects, the changes and the next steps. */
+/**
+ * Writes the text for one fault: who is affected, the cause, its effects, the changes and the next steps. A fault has a `cause`
+ * and `consequences`, of which it only may cause the `uncertain` ones. `hurting` are its problems that affect clients
+ * (`hurtsUsers`), and `impacts` says how. With `isUnproven`, clients are affected, but perhaps for another reason. A problem with
+ * the place `service` was seen through the VIP. `inquiry` has the settings that have changed or differ.
+ */
 
 import type { NonEmpty } from '@lvs/host/data'
 import { type Folded, maxFirstLineLength } from '@lvs/plugin/text'
@@ -78,7 +83,10 @@ export function findDetails(fault: Fault, cluster: Cluster, inquires: boolean): 
 const unprovenReason: string =
   'That lies on the path of these clients, but no check proves that it is the cause'
 
-/** Writes the text for a fault. `served` is the sentence about clients if none is affected. */
+/**
+ * Writes the text for a fault. `served` is the sentence about clients if none is affected.
+ * It summarizes the consequences, words the cause, collects the further lines, and fits all that into a first line and a body.
+ */
 export function explainFault(
   fault: Fault,
   cluster: Cluster,
@@ -88,6 +96,7 @@ export function explainFault(
   const { consequences, uncertain, impacts } = fault
   const { stay, disagreement, inquiry } = details
   const rootCause: RootCause = findRootCause(fault, details)
+  // The sentence about clients quotes an impact that was measured in their traffic, so that is not listed as a consequence.
   const isInFirstLine = (each: Problem): boolean =>
     isMeasured(each) && impacts.some(({ problem }) => problem === each)
   const [certain = [], possible = []] = [false, true].map(is =>
@@ -97,10 +106,12 @@ export function explainFault(
     ),
   )
   // The most important consequence that is certain, and the most important one that is only possible.
-  const [result, guess] = [certain, possible].map(all =>
+  // There are none if the cause itself is only a failure at the VIP.
+  const [mainEffect, possibleEffect] = [certain, possible].map(all =>
     all.find(({ isHeadline }) => isHeadline && fault.cause.place !== 'service'),
   )
-  // True if a consequence adds something to the sentence about clients, which covers the services that fail.
+  // True if a consequence adds something to the sentence about clients. That covers the services that fail, and the empty pools
+  // of a cause that several pools share.
   const isNew = ({ problems }: ConsequenceSummary): boolean =>
     problems.some(problem =>
       problem.place === 'service'
@@ -109,32 +120,34 @@ export function explainFault(
     )
   const isWebsiteRequest = (problem: Problem): boolean => isOfWebsite(problem) && !isMeasured(problem)
   const [who] = describeImpacts(impacts)
-  const others: string[] = describeImpacts(
+  // Further sentences about clients. An impact that is only expected gets none, unless it has a shared cause (`allWebsites`).
+  const moreAboutClients: string[] = describeImpacts(
     impacts.filter(({ isSeen, allWebsites }) => isSeen || allWebsites),
   ).flatMap(({ text }) => (text === who?.text ? [] : text))
-  const ofRule: NonEmpty<string> = describeShared(fault) ?? describeCause(fault, cluster, stay)
-  // With `doubt`, the settings show that the finding of the rule is not the cause.
+  const causeWordings: NonEmpty<string> = describeShared(fault) ?? describeCause(fault, cluster, stay)
+  // With `doubt`, the settings show that the finding of the rule is not the cause. Only a suspected cause has a `finding`.
   const reason: NonEmpty<string> = inquiry?.doubt
     ? [describeUnknownCause(inquiry)]
     : 'finding' in rootCause && fault.isUnproven
-      ? (ofRule.map(text => `Probably the cause: ${text}`) as [string])
-      : ofRule
+      ? (causeWordings.map(text => `Probably the cause: ${text}`) as [string])
+      : causeWordings
   const effects: OutputLine[] = [
-    ...(result && isNew(result)
-      ? [{ kind: 'effect' as const, text: `As a result, ${result.text}`, standalone: result.text }]
+    ...(mainEffect && isNew(mainEffect)
+      ? [{ kind: 'effect' as const, text: `As a result, ${mainEffect.text}`, standalone: mainEffect.text }]
       : []),
     ...makeLines('reason', fault.isUnproven ? [unprovenReason] : []),
-    ...(guess && (isNew(guess) || !fault.isUnproven)
-      ? makeLines('effect', [`This may ${result ? 'also ' : ''}be why ${guess.text}`])
+    // `unprovenReason` already says that the fault may be why clients fail.
+    ...(possibleEffect && (isNew(possibleEffect) || !fault.isUnproven)
+      ? makeLines('effect', [`This may ${mainEffect ? 'also ' : ''}be why ${possibleEffect.text}`])
       : []),
   ]
   const mainSteps: NextStep[] = listMainSteps(fault, cluster, details, rootCause)
   const changes: OutputLine[] = makeLines('change', inquiry ? describeSettings(inquiry, cluster) : [])
   // The effects come before the changes, so that "As a result" does not seem to follow from a change.
-  const nearest: OutputLine[] = inquiry?.doubt
-    ? [...changes, ...makeLines('effect', describeDoubt(inquiry, ofRule[0]))]
+  const causeLines: OutputLine[] = inquiry?.doubt
+    ? [...changes, ...makeLines('effect', describeDoubt(inquiry, causeWordings[0]))]
     : [...effects, ...changes]
-  const further: OutputLine[] = [
+  const laterLines: OutputLine[] = [
     ...makeLines('evidence', describeEvidence(fault, cluster, rootCause)),
     ...makeLines('reason', details.cutOff ? ['The cause is unknown'] : []),
     ...makeLines('reason', describeFullDisks(fault, cluster)),
@@ -148,24 +161,28 @@ export function explainFault(
   ]
   // After the word CRITICAL, the sentence that clients are served follows the cause instead of preceding it.
   const servedAfterCause: string | undefined = fault.state === 'CRITICAL' ? served : undefined
-  const start: string[] = (
+  const clientWordings: string[] = (
     who === undefined ? [servedAfterCause ? undefined : served] : [who.text, who.brief]
   ).flatMap(each => (each === undefined ? [] : lowerFirst(each)))
   const maxLength: number = Math.min(
     usualFreeLength,
     maxFirstLineLength - `${cluster.name.slice(0, 50)} is CRITICAL: `.length,
   )
+  // Fits the first line, with `end` appended, and orders the body.
+  // Changes of settings come before further sentences about clients.
   const arrange = (end: string): { line: string; body: OutputLine[] } => {
-    const { line, rest } = writeFirstLine(start, reason, [end], maxLength)
-    const affected: OutputLine[] = makeLines('clients', others)
-    const middle: OutputLine[] = changes.length > 0 ? [...nearest, ...affected] : [...affected, ...nearest]
+    const { line, rest } = writeFirstLine(clientWordings, reason, [end], maxLength)
+    const clientLines: OutputLine[] = makeLines('clients', moreAboutClients)
+    const middle: OutputLine[] =
+      changes.length > 0 ? [...causeLines, ...clientLines] : [...clientLines, ...causeLines]
+    // That clients are served only joins the first line if no rest of the cause and no effect must come before it.
     const whole: string = `${line}. ${servedAfterCause}`
     if (servedAfterCause && rest.length + effects.length === 0 && whole.length <= maxLength)
-      return { line: whole, body: [...middle, ...further] }
+      return { line: whole, body: [...middle, ...laterLines] }
     const well: OutputLine[] = makeLines('clients', servedAfterCause ? [servedAfterCause] : [])
     return {
       line,
-      body: [...makeCauseLines(rest, fault.cause.values.comparison), ...middle, ...well, ...further],
+      body: [...makeCauseLines(rest, fault.cause.values.comparison), ...middle, ...well, ...laterLines],
     }
   }
   const { line, body } = arrange('')
@@ -180,17 +197,18 @@ export function explainFault(
       return { line: again.line, rest: listTexts(again.body) }
     },
     reason,
-    background: [...nearest, ...further],
-    headline: result ?? guess,
+    background: [...causeLines, ...laterLines],
+    headline: mainEffect ?? possibleEffect,
+    // Omit what the sentence about clients covers, if it is a main consequence or consists of test requests to websites.
     follows: [
       ...certain
         .filter(
           summary =>
-            summary !== result &&
+            summary !== mainEffect &&
             (isNew(summary) || !(summary.isHeadline || summary.problems.every(isWebsiteRequest))),
         )
         .map(({ text }) => text),
-      ...possible.filter(summary => summary !== guess).map(({ text }) => `perhaps: ${text}`),
+      ...possible.filter(summary => summary !== possibleEffect).map(({ text }) => `perhaps: ${text}`),
     ],
     steps: [
       ...mainSteps,
@@ -202,7 +220,10 @@ export function explainFault(
   }
 }
 
-/** Lists the main steps for a fault. Only a proven cause gets the fix of its rule. */
+/**
+ * Lists the main steps for a fault. A proven cause gets the fix of its rule, and a suspected one usually only inspections.
+ * If the cause is unknown, the fix of a problem in client `traffic` is labelled as a workaround.
+ */
 function listMainSteps(
   fault: Fault,
   cluster: Cluster,
@@ -219,7 +240,8 @@ function listMainSteps(
   if (rootCause.certainty === 'unknown')
     return steps.map(step => (fault.cause.traffic ? asWorkaround(step) : step))
   const safe: NextStep[] = steps.filter(({ kind }) => kind !== 'fix')
-  // The cause is only suspected, so the steps that change a host are dropped, unless the problem has its own certain fix.
+  // A suspected cause also gets a step to inspect the failing service, unless the evidence contradicts it (`isDoubted`).
+  // A doubted cause only keeps its fix if that is certain to end the problem (`hasOwnFix`).
   if (!fault.cause.isDoubted) return [...safe, ...listStepsForSymptoms(fault, cluster).slice(0, 1)]
   return fault.cause.hasOwnFix ? steps : safe
 }

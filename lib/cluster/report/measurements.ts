@@ -48,36 +48,41 @@ const yieldMs: number = 3_000
 /** The milliseconds that a database may need to choose its next leader. */
 const vacancyMs = 120_000
 
-/** Returns the last takeover of each instance with exactly one MASTER, if a log shows its time. The newest comes first. */
+/**
+ * Returns the last takeover of each instance with exactly one MASTER, if a log shows its time. The newest comes first.
+ * `past` is what the log of a director shows: when and how it became MASTER (`master`), or for how long it has not been (`idle`).
+ * Without `isExact`, that is only a minimum. `clock` has the offset of its clock, and the possible error of that offset.
+ * The log of the MASTER gives the time, and the other logs show whether it had a predecessor.
+ */
 export function listTakeovers({ directors, began, ended, isOneHost }: Cluster): Takeover[] {
   const all = directors.flatMap(director =>
     director.instances.or([]).map(instance => ({ director, ...instance })),
   )
-  const takeovers = [...Map.groupBy(all, ({ name }) => name)].flatMap(([instance, own]): Takeover[] => {
-    const [master, rival] = own.filter(({ role }) => role === 'MASTER')
-    if (master === undefined || rival !== undefined) return []
+  const takeovers = [...Map.groupBy(all, ({ name }) => name)].flatMap(([instance, copies]): Takeover[] => {
+    const [master, secondMaster] = copies.filter(({ role }) => role === 'MASTER')
+    if (master === undefined || secondMaster !== undefined) return []
     const { name: host, clock } = master.director
     // An agent counts back from its own check, at an unknown moment of this run.
     const [middle, margin] = [Math.round((began + ended) / 2), (ended - began) / 2 + failoverMs]
-    // When each other director has left the role MASTER. `idle.seconds` is the time since then.
-    const ends = own.flatMap(({ past }) => (past?.idle?.isExact ? middle - past.idle.seconds * 1000 : []))
+    // When each other director has left the role MASTER. The last of these times is `handedOver`.
+    const ends = copies.flatMap(({ past }) => (past?.idle?.isExact ? middle - past.idle.seconds * 1000 : []))
     const handedOver = ends.length === 0 ? undefined : Math.max(...ends)
     const { since, kind = 'before the log' } = master.past?.master ?? {}
     const time = since && Math.round(since - clock.ahead)
     if (time !== undefined && kind !== 'before the log') {
       // A MASTER yields at the first advert of its successor. A later end is that of a split brain.
-      const latest: number = time + (ended - began) / 2 + clock.error + yieldMs
-      if (handedOver !== undefined && handedOver > time - margin && handedOver < latest)
+      const latestYield: number = time + (ended - began) / 2 + clock.error + yieldMs
+      if (handedOver !== undefined && handedOver > time - margin && handedOver < latestYield)
         return [{ instance, host, time, kind: 'failover' }]
       // The directors that had not been MASTER for a while. If these are all others, nobody has handed the role over.
-      const idle = own.filter(
+      const idle = copies.filter(
         ({ past }) =>
           past?.idle && middle - past.idle.seconds * 1000 <= time - (past.idle.isExact ? vacancyMs : 0),
       )
-      const isAlone = !isOneHost && idle.length === directors.length - 1
-      return [{ instance, host, time, kind: isAlone && kind === 'failover' ? 'return' : kind }]
+      const hadNoPredecessor = !isOneHost && idle.length === directors.length - 1
+      return [{ instance, host, time, kind: hadNoPredecessor && kind === 'failover' ? 'return' : kind }]
     }
-    // If the other director has left the role later, a split brain has ended then.
+    // The log of the MASTER begins in that role. If the other director has left the role later, a split brain has ended then.
     if (time !== undefined && (handedOver === undefined || handedOver > time))
       return [{ instance, host, time, kind }]
     // Only the log of the director that has lost the role shows a time.
@@ -93,7 +98,7 @@ export function listTakeovers({ directors, began, ended, isOneHost }: Cluster): 
  * Virtual servers that only a kernel has come last.
  */
 export function listTables({ services, trees, findDirector }: Cluster): ServiceTable[] {
-  const known = new Set(keysOf(services))
+  const keys = new Set(keysOf(services))
   const configured = services.map(({ key, branches }) =>
     branches.flatMap(branch => (branch.pools.length > 0 ? makeTable(key, branch) : [])),
   )
@@ -101,7 +106,7 @@ export function listTables({ services, trees, findDirector }: Cluster): ServiceT
     tree.pools.flatMap(pool => {
       const [key = ''] = pool.services
       const isActive: boolean = findDirector(tree.director)?.isActive === true
-      return known.has(key) || tree.balancer.proxy ? [] : makeTable(key, { ...tree, isActive, pools: [pool] })
+      return keys.has(key) || tree.balancer.proxy ? [] : makeTable(key, { ...tree, isActive, pools: [pool] })
     }),
   )
   return [...configured, ...groupAlike(strays, ({ service }) => service)].flatMap(same =>
@@ -109,6 +114,10 @@ export function listTables({ services, trees, findDirector }: Cluster): ServiceT
   )
 }
 
+/**
+ * Builds the table of one service on one director. `balancer.proxy` is set for HAProxy and nginx.
+ * In IPVS, a backup is a sorry server.
+ */
 function makeTable(service: string, { director, balancer, isActive, pools }: ServiceBranch): ServiceTable {
   const all: Server[] = pools.flatMap(({ servers }) => servers)
   const servers: ServerMeasurement[] = balancer.proxy ? listBackends(all) : listRealServers(all)
@@ -125,7 +134,10 @@ function listBackends(all: readonly Server[]): ServerMeasurement[] {
   return uniqueBy(known, each => each.name)
 }
 
-/** Lists the real servers, one for each address. A sorry server may share its entry with a real server. */
+/**
+ * Lists the real servers, one for each address. A sorry server may share its entry with a real server.
+ * The numbers then come from the last one with a `weight`.
+ */
 function listRealServers(all: readonly Server[]): ServerMeasurement[] {
   return groupAlike(all, ({ address }) => address).map(same => {
     const [first] = same

@@ -1,4 +1,8 @@
-/** Computes the rates of the present traffic, for the picture, the page, perfdata and metrics. */
+/**
+ * Computes the rates of the present traffic, for the picture, the page, perfdata and metrics.
+ * Each website, pool and server may have `traffic` from several sources: a log, counters, or the `connections` of IPVS.
+ * Parts that share a log have the same `Traffic` object, so these objects are compared by identity.
+ */
 
 import { listPoolNames, listServing, type Pool, type Server, type Website } from '@lvs/balancers/pools'
 import {
@@ -34,7 +38,10 @@ export interface Rates {
   readonly ms?: number | undefined
 }
 
-/** Measures the traffic of a program, a website, a pool or a server from its best source. */
+/**
+ * Measures the traffic of a program, a website, a pool or a server from its best source.
+ * Only a pool has `servers`. Its best source is its own, or the sum of theirs.
+ */
 export function measureTraffic(part: DirectorTree | Website | Pool | Server): Rates | undefined {
   if (!('servers' in part)) return measureSource(chooseTraffic(part.traffic))
   const sources: Traffic[] = listPoolTraffic(part)
@@ -46,6 +53,9 @@ export function measureTraffic(part: DirectorTree | Website | Pool | Server): Ra
   return sum && (isWhole ? sum : { ...sum, perSecond: undefined, failedShare: undefined })
 }
 
+/**
+ * Measures about the last minute of one source. Returns undefined if the source covers no time, or if its newest numbers are old.
+ */
 function measureSource(traffic: Traffic | undefined): Rates | undefined {
   if (traffic === undefined) return undefined
   const { age, seconds, requests: count, failed, ms }: TimeBucket = sumPresent(traffic)
@@ -80,6 +90,7 @@ export function sumRates(all: readonly (Rates | undefined)[]): Rates | undefined
     failed,
     ms,
   } = sumBuckets(known.map(each => ({ ...each, age: 0, requests: each.count, failed: each.failed ?? 0 })))
+  // NaN makes the sum unknown if one of its rates is.
   const rate: number = sumBy(known, each => each.perSecond ?? NaN)
   const perSecond: number | undefined = Number.isNaN(rate) ? undefined : round(rate)
   if (request === undefined) return { unit: 'connection', count, seconds, perSecond }
@@ -120,7 +131,10 @@ export function measureCluster(cluster: ClusterParts): Record<'requests' | 'conn
 
 export type RatesOfParts = ReadonlyMap<Website | Pool | Server, Rates | undefined>
 
-/** Returns the rates of each website, pool and server. A standby only gets test requests, so it has none. */
+/**
+ * Returns the rates of each website, pool and server. A standby only gets test requests, so it has none.
+ * A website without a source of its own gets the sum of its pools.
+ */
 export function indexRates({ trees, services }: ClusterParts): RatesOfParts {
   const branches = services.flatMap(service => service.branches).filter(({ isActive }) => isActive)
   const active = new Set<Website | Pool>(branches.flatMap(({ websites, pools }) => [...websites, ...pools]))
@@ -137,7 +151,10 @@ export function indexRates({ trees, services }: ClusterParts): RatesOfParts {
   return rates
 }
 
-/** Returns a function that finds the pools with the same logs as a pool or a server, in the given order. */
+/**
+ * Returns a function that finds the pools with the same logs as a pool or a server, in the given order.
+ * None unless there are several.
+ */
 export function indexSharing(pools: readonly Pool[]): (part: Pool | Server) => readonly Pool[] {
   const users = new Map<Traffic | undefined, Pool[]>()
   for (const pool of pools)
@@ -164,6 +181,7 @@ function indexOwnPools(websites: readonly Website[], pools: readonly Pool[]): (w
   const byPlace = new Map(pools.flatMap(pool => pool.services.map(key => [`${key} ${pool.name}`, pool])))
   return website => {
     const names: string[] = listPoolNames([website])
+    // `owners` only has the websites with a name. So one owner is this website if it has a name, and another one if it has none.
     const isShared = (pool: string): boolean =>
       (owners.get(pool)?.size ?? 0) > Math.min(1, website.names.length)
     const found = names.flatMap(name => website.services.flatMap(key => byPlace.get(`${key} ${name}`) ?? []))

@@ -1,4 +1,7 @@
-/** Summarizes a cluster for all outputs: its state, its faults, the sentence for the first line, and further notes. */
+/**
+ * Summarizes a cluster for all outputs: its state, its faults, the sentence for the first line, and further notes. `isOneHost`:
+ * only this host was checked. `planned` of a cluster has the names in maintenance. `.or(x)` gives x for an unknown value.
+ */
 
 import { describeSkipped, isUsable } from '@lvs/balancers/pools'
 import { namesOf } from '@lvs/host/data'
@@ -71,13 +74,16 @@ const maxPlanned = 10
 /** Only so many faults get a comparison of the settings, which is slow. */
 const maxInquiries: number = 10
 
-/** Summarizes a cluster. With `foresees`, it also simulates each single failure. */
+/**
+ * Summarizes a cluster, whose faults come with the most important first. With `foresees`, it also simulates each single failure.
+ * Only the text of the first fault says that clients are still served.
+ */
 export function summarizeCluster(cluster: Cluster, foresees = true): Summary {
   const { faults } = cluster
   const { causes = [], planned = [] } = Object.groupBy(faults, fault =>
     fault.isPlanned ? 'planned' : 'causes',
   )
-  const [first] = causes
+  const [firstFault] = causes
   const explanations = new Map<Fault, FaultExplanation>()
   const explain = (fault: Fault): FaultExplanation =>
     explanations.getOrInsertComputed(fault, () => {
@@ -86,14 +92,16 @@ export function summarizeCluster(cluster: Cluster, foresees = true): Summary {
         fault,
         cluster,
         details,
-        fault === first ? describeWell(cluster, faults) : undefined,
+        fault === firstFault ? describeServedDespiteFault(cluster, faults) : undefined,
       )
     })
   const outlook = foresees ? findFailoverRisks(cluster) : undefined
   const isAffected: boolean = causes.some(({ hurtsUsers }) => hurtsUsers)
   // Failures of clients that are too new for a notification.
-  const brief: string | undefined = describePendingImpact(cluster)
-  const calm = (): string => (brief === undefined ? describeHealthy(cluster) : `${noLastingFault}. ${brief}`)
+  const pendingImpact: string | undefined = describePendingImpact(cluster)
+  const describeNoFault = (): string =>
+    pendingImpact === undefined ? describeHealthy(cluster) : `${noLastingFault}. ${pendingImpact}`
+  // The advice to read the statistics of HAProxy would distract from a fault whose cause is known.
   const notes: OutputLine[] = [
     ...makeLines('planned', describePlanned(cluster, planned, explain)),
     ...describeFailoverRisks(outlook, cluster),
@@ -108,15 +116,20 @@ export function summarizeCluster(cluster: Cluster, foresees = true): Summary {
       causes.every(({ cause }) => isUnexplained(cause)) ? describeUnreadProxies(cluster) : [],
     ),
   ]
-  const headline: string = first ? explain(first).sentence : calm()
+  const headline: string = firstFault ? explain(firstFault).sentence : describeNoFault()
   return {
     cluster,
     state: worst(['OK', ...causes.map(({ state }) => state)]),
-    sentence: first || brief ? headline : headline + mentionUnchecked(cluster),
+    sentence: firstFault || pendingImpact ? headline : headline + mentionUnchecked(cluster),
     headline,
+    // The two flags say what the first line has already: that only test requests succeed, and that clients have stopped coming.
     basis: isAffected
       ? []
-      : describeTrafficEvidence(cluster, first !== undefined && claimsOwnRequests(cluster), !first && !brief),
+      : describeTrafficEvidence(
+          cluster,
+          firstFault !== undefined && claimsOwnRequests(cluster),
+          !firstFault && !pendingImpact,
+        ),
     causes,
     planned,
     outlook,
@@ -129,10 +142,11 @@ export function summarizeCluster(cluster: Cluster, foresees = true): Summary {
 }
 
 /**
- * Returns the sentence that clients are served, which shows the reader how urgent a fault is. Returns undefined unless all
- * services are known, and each tested one has responded. A path without a service and a VIP stands for unknown ones.
+ * Returns the sentence that clients are served, which shows the reader how urgent a fault is. Returns undefined unless a service
+ * got a test request, no fault affects clients, no service was impossible to test (`isDoubt`), and all services are known.
+ * A path (`ways`) without a service and a VIP stands for unknown ones. After CRITICAL, the sentence has the word "still".
  */
-function describeWell(cluster: Cluster, faults: readonly Fault[]): string | undefined {
+function describeServedDespiteFault(cluster: Cluster, faults: readonly Fault[]): string | undefined {
   const isWell: boolean =
     listTestedServices(cluster).length > 0 &&
     !faults.some(({ hurtsUsers, impacts }) => hurtsUsers || impacts.length > 0) &&
@@ -158,7 +172,7 @@ function describeHealthy(cluster: Cluster): string {
     : describeRunning(cluster) + (mentionUncheckedServices(cluster) ?? mentionUntestedStandbys(cluster))
 }
 
-/** Returns the sentence for `--configuration`. */
+/** Returns the sentence for `--configuration`. It only claims agreement if each director was compared with another one. */
 function describeAgreement({ directors, vips, services }: Cluster): string {
   const names = joinWords(namesOf(directors))
   const content = `${count(vips.length, 'VIP')} and ${count(services.length, 'service')}`
@@ -167,19 +181,23 @@ function describeAgreement({ directors, vips, services }: Cluster): string {
     : `${names} ${plural(directors.length, 'has', 'have')} ${content}`
 }
 
+/**
+ * Describes who has the VIPs and what responds, and then what limits that claim. `test` of a service says whether it got a test
+ * request: `asked`, `none`, or `unconfirmed` for a datagram that needs no response.
+ */
 function describeRunning(cluster: Cluster): string {
   const { directors, vips, services, isOneHost, results } = cluster
   const claim: HealthClaim = findClaim(cluster)
-  const active = listVipOwners(cluster)
+  const vipOwners = listVipOwners(cluster)
   const isStandby =
-    isOneHost && active.length === 0 && directors.some(({ instances }) => instances.or([]).length > 0)
+    isOneHost && vipOwners.length === 0 && directors.some(({ instances }) => instances.or([]).length > 0)
   const held = count(vips.filter(({ holders }) => holders.length > 0).length, 'VIP')
   const { asked = [], none, unconfirmed } = Object.groupBy(services, ({ test }) => test)
   const parts = [
     ...(isStandby ? ['it is BACKUP'] : []),
-    ...(active.length === 0
+    ...(vipOwners.length === 0
       ? []
-      : [`${isOneHost ? 'it' : joinWords(active)} ${plural(active.length, 'holds', 'hold')} ${held}`]),
+      : [`${isOneHost ? 'it' : joinWords(vipOwners)} ${plural(vipOwners.length, 'holds', 'hold')} ${held}`]),
     ...(isOneHost ? describeOwnServices(cluster) : describeAnswers(asked, cluster, claim)),
     ...[countAnswering(cluster, claim) ?? []].flat(),
   ]
@@ -195,6 +213,10 @@ function joinClauses(parts: readonly string[]): string {
   return parts.length < 3 ? parts.join(', and ') : `${parts.slice(0, -1).join(', ')}, and ${parts.at(-1)}`
 }
 
+/**
+ * Returns a clause such as `2 services run on 3 real servers`. With the strength `connections`, the test requests have only
+ * connected. The first branch of a service is its part of the balancer on the director with its clients.
+ */
 function describeAnswers(asked: readonly Service[], cluster: Cluster, { strength }: HealthClaim): string[] {
   const { directors, index } = cluster
   if (asked.length === 0) return []
@@ -202,7 +224,9 @@ function describeAnswers(asked: readonly Service[], cluster: Cluster, { strength
   const { length } = listAllHosts(cluster).filter(({ name, isPlanned }) => used.has(name) && !isPlanned)
   const backends = new Set(
     asked
-      .flatMap(({ branches: [first] }) => (first?.balancer.noun === 'backend' ? first.pools : []))
+      .flatMap(({ branches: [activeBranch] }) =>
+        activeBranch?.balancer.noun === 'backend' ? activeBranch.pools : [],
+      )
       .flatMap(({ servers }) => namesOf(servers.filter(isUsable))),
   )
   const hosts = [
@@ -220,6 +244,7 @@ function describeAnswers(asked: readonly Service[], cluster: Cluster, { strength
 /**
  * Describes the services of a single host, which sends no request through a VIP.
  * A director sees its table, and a real server its sockets.
+ * Port 0 stands for any port, and is not counted.
  */
 function describeOwnServices({ services, directors: [director] }: Cluster): string[] {
   const { length } = services.filter(({ port }) => port !== 0)

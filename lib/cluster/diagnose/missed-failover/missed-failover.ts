@@ -1,4 +1,8 @@
-/** Explains why no failover has saved a service that fails on the director with its VIP. */
+/**
+ * Explains why no failover has saved a service that fails on the director with its VIP. `values.role` is `holder` for a problem
+ * of a service on the director with its VIP. `standing` of an instance has its trackers and its notify script, and `sockets` of a
+ * director the services that it serves itself.
+ */
 
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
@@ -19,22 +23,24 @@ export function findMissedFailover(fault: Fault, cluster: Cluster): MissedFailov
   if (isOfWebsite(fault.cause)) return undefined
   const all = problemsOf(fault)
   const outage = all.find(isLocalOutage)
+  // A tracked script fails on a director, but the VIPs are still there.
   const stuck = all.find(({ rule, values }) => rule === 'no-takeover' && values.holder === 'this host')
   const [vip] = (outage ?? stuck)?.vips ?? []
   const vipOwner = vip === undefined ? undefined : findVipOwner(vip, cluster)
   if (vip === undefined || vipOwner === undefined) return undefined
   const [service] = outage?.services ?? []
-  const problems = all.filter(
+  const ownerProblems = all.filter(
     ({ host, values, state }) => host === vipOwner.name && values.role === 'holder' && state !== 'UNKNOWN',
   )
   // Something must show that the fault is on the VIP owner. A failover does not help with one in front of it or behind it.
-  if (problems.length === 0 && stuck?.host !== vipOwner.name && !isWorseThanStandby(vipOwner, service))
+  if (ownerProblems.length === 0 && stuck?.host !== vipOwner.name && !isWorseThanStandby(vipOwner, service))
     return undefined
-  const notify = problems.some(({ rule }) => rule === 'service-down')
+  // `service-down`: no program listens for the service.
+  const notify = ownerProblems.some(({ rule }) => rule === 'service-down')
     ? findNotify(vipOwner, service, cluster)
     : undefined
   const reason = findNoFailoverReason(vipOwner, cluster)
-  const caveat = findCaveat(problems, service, cluster)
+  const caveat = findCaveat(ownerProblems, service, cluster)
   return (
     (notify ?? reason) && {
       vip,
@@ -48,8 +54,8 @@ export function findMissedFailover(fault: Fault, cluster: Cluster): MissedFailov
 }
 
 /**
- * Returns why the usual tracked script would not help: a local request would not meet the fault, or the service only runs on the
- * MASTER.
+ * Returns why the usual tracked script would not help: a local request would meet none of the problems (the trait `of program`),
+ * or the service only runs on the MASTER. A socket is `not started` if a notify script may still start the service.
  */
 function findCaveat(
   problems: readonly Problem[],
@@ -64,7 +70,8 @@ function findCaveat(
 
 /**
  * Finds the notify script of the new MASTER that should have moved a floating address, but has not.
- * A script that only `starts` a unit moves no address.
+ * The log must show that keepalived has run or refused it.
+ * A script that only `starts` a unit moves no address, and no script is to blame in a split brain.
  */
 function findFailedAddressMove(
   { host, vips, variant }: Problem,

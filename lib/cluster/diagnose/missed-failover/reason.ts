@@ -1,6 +1,7 @@
 /**
- * Finds out why a VIP has not moved although its service fails: from the trackers of its owner and the VRRP priorities of
- * the standbys.
+ * Finds out why a VIP has not moved although its service fails: from the trackers of its owner and the VRRP priorities of the
+ * standbys. A tracker with weight 0 causes the FAULT state if it fails. Its `state` is from the log, and `ignoredFor` says why
+ * keepalived ignores it. `held` and `notHeld` are the VIPs that an instance has and lacks. `.or(x)` gives x for an unknown value.
  */
 
 import { groupAlike, hasNamed } from '@lvs/host/data'
@@ -68,13 +69,17 @@ export function findVipOwner(vip: string, cluster: Cluster): VipOwner | undefine
   return { name, instance, members: [instance, ...together], instances, mistakes }
 }
 
-/** Finds why the VIP stays, by following a failure from the trackers of its owner to the election. */
+/**
+ * Finds why the VIP stays, by following a failure from the trackers of its owner to the election. Returns undefined if that is
+ * unknown. If a tracker fails, the reason lies with the standbys. Otherwise it is why keepalived has not noticed the failure:
+ * a tracker is slow, hangs, is not run or is ignored; a sync group or any tracker is missing; or the trackers succeed.
+ */
 export function findNoFailoverReason(vipOwner: VipOwner, cluster: Cluster): NoFailoverReason | undefined {
   const listed = vipOwner.members.flatMap(({ standing }) => standing.trackers)
-  const all = groupAlike(listed, ({ kind, name }) => `${kind} ${name}`).map(([each]) =>
+  const allTrackers = groupAlike(listed, ({ kind, name }) => `${kind} ${name}`).map(([each]) =>
     addMistake(each, vipOwner),
   )
-  const watching = all.filter(mayTestService)
+  const watching = allTrackers.filter(mayTestService)
   const having = (state: TrackerState['state']) => toNonEmpty(watching.filter(each => each.state === state))
   const failing = having('fails')
   // Without a weight, the instance is just entering the FAULT state.
@@ -89,6 +94,7 @@ export function findNoFailoverReason(vipOwner: VipOwner, cluster: Cluster): NoFa
     return combineStandbyReasons(standbys.map(standby => explainStandby(vipOwner, standby, failing)))
   const stoppers = cluster.findDirector(vipOwner.name)?.stoppers
   // A tracked script that stops keepalived moves the VIP whatever the priorities are.
+  // `stoppers` says `yes`, `maybe` or `no` for each.
   const mayStop: boolean = watching.some(({ name }) => (stoppers?.get(name) ?? 'no') !== 'no')
   // What would keep the VIP here even if the trackers failed.
   const foreseen = mayStop
@@ -100,13 +106,14 @@ export function findNoFailoverReason(vipOwner: VipOwner, cluster: Cluster): NoFa
   if (hanging !== undefined) return foreseen ?? { kind: 'hangs', trackers: hanging }
   const notRun = having('not run')
   if (notRun !== undefined) return { kind: 'not-run', trackers: notRun }
-  const ignored = toNonEmpty(all.filter(({ ignoredFor }) => ignoredFor !== undefined))
+  const ignored = toNonEmpty(allTrackers.filter(({ ignoredFor }) => ignoredFor !== undefined))
   const reason = ignored?.[0].ignoredFor
   if (ignored && reason)
     return { kind: 'tracker ignored', director: vipOwner.name, reason, trackers: ignored }
-  const left = findMissingSyncGroup(vipOwner, cluster)
-  if (left !== undefined) return left
+  const missingGroup = findMissingSyncGroup(vipOwner, cluster)
+  if (missingGroup !== undefined) return missingGroup
   if (watching.length === 0) return explainUntracked(vipOwner)
+  // The success of a tracker with `reverse` counts as a failure, so it says nothing about a working service.
   const trackers = toNonEmpty(watching.filter(({ isReversed }) => !isReversed))
   if (trackers === undefined) return undefined
   if (trackers.every(({ state }) => state === 'succeeds')) return { kind: 'succeeds', trackers }
@@ -126,7 +133,7 @@ function mayTestService({ kind, ignoredFor }: TrackerState): boolean {
   return (kind === 'script' || kind === 'process' || kind === 'file') && ignoredFor === undefined
 }
 
-/** Returns the instance of another director that competes for the same VIP. */
+/** Returns the instance of another director that competes for the same VIP. Without a VIP, the name decides. */
 function findSameInstance({ name, held: [vip] }: Instance, { instances }: Director): Instance | undefined {
   return instances
     .or([])
@@ -164,16 +171,19 @@ function predictStandbyObstacle(
   // The content of a file can cause the FAULT state.
   const mayFault = (each: TrackerState) => mayTestService(each) && (each.weight === 0 || each.kind === 'file')
   if (!trackers || vipOwner.members.some(({ standing }) => standing.trackers.some(mayFault))) return undefined
+  // The priority of the owner is that after the failure of all these trackers. The standby is healthy.
   const reason = elect(vipOwner, standby, trackers, [
     each => findPriority(each, mayTestService),
     findPriority,
   ])
+  // Only a lost election has a `holder`. A preempt_delay is no lasting obstacle.
   return reason && 'holder' in reason ? { ...reason, isForeseen: true } : undefined
 }
 
 /**
- * Evaluates the election from the observed priorities, and returns why the standby does not take over.
- * Unlike the simulation, it needs no description of the directors. `ofHolder` and `ofStandby` return the priority on each side.
+ * Evaluates the election from the observed priorities, and returns why the standby does not take over. A sync group only moves if
+ * the standby wins for each member. Unlike the simulation, this needs no description of the directors.
+ * `ofHolder` and `ofStandby` return the priority on each side, and `failsThere` selects the failing trackers of the standby.
  */
 function elect(
   { name: vipOwner, members }: VipOwner,
@@ -205,13 +215,13 @@ function elect(
     const seconds = Math.max(...contests.map(({ rival }) => rival.preemptDelay ?? 0))
     return seconds > 0 ? { kind: 'preempt delay', director, seconds, trackers } : undefined
   }
-  const own = toNonEmpty(
+  const ownTrackers = toNonEmpty(
     defeat.own.trackers.filter(tracker => mayTestService(tracker) && hasNamed(trackers, tracker.name)),
   )
   const failing = defeat.rival.trackers.filter(failsThere)
   return {
-    ...toObstacle(defeat, { director, holder: vipOwner }, own?.[0], failing),
-    trackers: own ?? trackers,
+    ...toObstacle(defeat, { director, holder: vipOwner }, ownTrackers?.[0], failing),
+    trackers: ownTrackers ?? trackers,
   }
 }
 
@@ -227,6 +237,7 @@ function addMistake(tracker: TrackerState, { mistakes }: VipOwner): TrackerState
   return refusal === undefined ? tracker : { ...tracker, state: 'not run', refusal }
 }
 
+/** Returns why no tracker tests the service: the instance names an undefined one, no instance uses a script, or there is none. */
 function explainUntracked({ instance, mistakes }: VipOwner): NoFailoverReason {
   if (
     mistakes.some(({ rule, about }) => rule === 'track-unknown' && about?.instances?.includes(instance.name))

@@ -1,4 +1,7 @@
-/** Converts a cluster into series for Prometheus. Prometheus sets the label `instance` itself, so no series has it. */
+/**
+ * Converts a cluster into series for Prometheus. Prometheus sets the label `instance` itself, so no series has it.
+ * `listKnown` writes no series for an undefined value. `.or(x)` reads an observed value, and gives x if it is unknown.
+ */
 
 import { splitAddress } from '@lvs/balancers/pools'
 import { formatEndpoint } from '@lvs/host/addresses'
@@ -28,10 +31,12 @@ const isTrackerUp: Readonly<Record<TrackerState['state'], boolean | undefined>> 
   unknown: undefined,
 }
 
+/** Returns all series of a cluster, each with the label `cluster`. */
 export function listClusterSamples(summary: Summary): ClusterSample[] {
   const { cluster } = summary
   const lasting: Cluster = withoutBriefFailures(cluster)
   // The states for alerts omit brief failures: a short burst stays in the logs for longer than a Prometheus alert waits.
+  // Without such failures, `lasting` is the same object.
   const forAlerts: Summary = lasting === cluster ? summary : summarizeCluster(lasting)
   const samples = [
     ...listVerdictSamples(summary, forAlerts),
@@ -60,6 +65,7 @@ export function listClusterSamples(summary: Summary): ClusterSample[] {
 function listVerdictSamples(summary: Summary, forAlerts: Summary): ClusterSample[] {
   const { began, ended, planned, failure } = summary.cluster
   const { clients, reserve: redundancy, causes } = findVerdicts(forAlerts)
+  // The causes of the verdicts are the faults and the failover risks.
   const risks = new Set(causes).difference(new Set(forAlerts.causes))
   return [
     ...listKnown(
@@ -127,6 +133,7 @@ function listServiceSamples(summary: Summary): ClusterSample[] {
   const { levels } = reportClientAlarms(summary)
   return summary.cluster.services.flatMap(each => {
     const { key: service, vip = '', port = '', scheduler = '', responseSeconds, certificateEnd, test } = each
+    // A service without an alarm is only OK if it got a test request (`asked`). Otherwise it has no state.
     const state = levels.get(service) ?? (test === 'asked' ? 'OK' : undefined)
     return [
       ...listKnown({ service, vip, port: `${port}`, scheduler }, { lvs_service_info: 1 }),
@@ -150,8 +157,9 @@ interface Entry {
 
 const maxEntries = 5_000
 
+/** Returns the series of the virtual and real servers on each director. The backends of a proxy count as real servers. */
 export function listIpvsSamples(cluster: Cluster): ClusterSample[] {
-  const withRoles = new Set(
+  const withKnownRoles = new Set(
     cluster.directors.flatMap(({ name, instances }) => (instances.or(undefined) === undefined ? [] : name)),
   )
   const tables: ServiceTable[] = listTables(cluster)
@@ -162,7 +170,7 @@ export function listIpvsSamples(cluster: Cluster): ClusterSample[] {
   const chosen = chooseEntries(entries)
   const omitted = entries.length - chosen.length
   return [
-    ...tables.flatMap(table => listTableSamples(table, withRoles.has(table.director))),
+    ...tables.flatMap(table => listTableSamples(table, withKnownRoles.has(table.director))),
     ...chosen.flatMap(listServerSamples),
     ...listKnown({}, { lvs_cluster_omitted_real_servers: tables.length > 0 ? omitted : undefined }),
   ]
@@ -201,6 +209,7 @@ function listTableSamples(table: ServiceTable, isRoleKnown: boolean): ClusterSam
 function listServerSamples({ table: { director: host, service }, server }: Entry): ClusterSample[] {
   const { name, entries, connections } = server
   const { host: address = server.address, port = 0 } = splitAddress(server.address)
+  // `entries` are all connection entries of the server, and `connections` the established ones.
   const isCounted = entries !== undefined && connections !== undefined
   return listKnown(
     { host, service, real_server: name, address: formatEndpoint(address, port) },

@@ -26,12 +26,16 @@ import { type ClusterSample, listKnown, listRateSamples } from './families.ts'
  */
 const maxParts: number = 5_000
 
-const numbers: Readonly<Record<YesNoUnknown, boolean | undefined>> = {
+const asFlag: Readonly<Record<YesNoUnknown, boolean | undefined>> = {
   yes: true,
   no: false,
   unknown: undefined,
 }
 
+/**
+ * Returns the series of all branches. A branch is the part of one director's balancer that belongs to one service. `isActive`:
+ * that director has the clients. `unusedPools` are those that the site file calls unused. They never make a website down.
+ */
 export function listTreeSamples(cluster: Cluster): ClusterSample[] {
   const { services, unusedPools } = cluster
   const rates: RatesOfParts = indexRates(cluster)
@@ -60,12 +64,12 @@ function listWebsiteSamples(
   // A proxy may list one name twice, but each series must be unique.
   return [...Map.groupBy(websites, ({ names: [name = ''] }) => name)].flatMap(([website, same]) => {
     const names: string[] = listPoolNames(same)
-    const own: YesNoUnknown[] = names.flatMap(name =>
+    const ofPools: YesNoUnknown[] = names.flatMap(name =>
       unused.includes(name) ? [] : (states.get(name) ?? 'unknown'),
     )
-    const isUp: YesNoUnknown = own.includes('no') ? 'no' : own.includes('unknown') ? 'unknown' : 'yes'
+    const isUp: YesNoUnknown = ofPools.includes('no') ? 'no' : ofPools.includes('unknown') ? 'unknown' : 'yes'
     return [
-      ...listKnown({ ...labels, website }, { lvs_website_up: numbers[isUp] }),
+      ...listKnown({ ...labels, website }, { lvs_website_up: asFlag[isUp] }),
       ...listRateSamples(
         'website',
         { ...labels, website },
@@ -84,12 +88,12 @@ function listPoolSamples(
 ): ClusterSample[] {
   const state: YesNoUnknown = hasServer(pool)
   const ofPool = listKnown(labels, {
-    lvs_pool_up: numbers[state],
+    lvs_pool_up: asFlag[state],
     lvs_pool_servers: pool.servers.length,
     lvs_pool_servers_up: state === 'unknown' ? undefined : listServing(pool).filter(isUsable).length,
     lvs_pool_leaders: pool.needs === 'leader' && state !== 'unknown' ? listLeaders(pool).length : undefined,
   })
-  // A sorry server may have the address of a real server. The first of the two gets the series.
+  // A sorry server may have the address of a real server. The first of the two gets the series: `uniqueBy` keeps the last one.
   const servers = includesServers
     ? uniqueBy(pool.servers.toReversed(), server => `${server.name} ${server.address}`)
     : []
@@ -100,7 +104,7 @@ function listPoolSamples(
       const { name, address, inUse, alive } = server
       const own: Labels = { ...labels, server: name, address }
       return [
-        ...listKnown(own, { lvs_pool_server_in_use: numbers[inUse], lvs_pool_server_alive: numbers[alive] }),
+        ...listKnown(own, { lvs_pool_server_in_use: asFlag[inUse], lvs_pool_server_alive: asFlag[alive] }),
         ...listRateSamples('pool_server', own, rates.get(server)),
       ]
     }),

@@ -3,6 +3,7 @@
  * A key identifies one alarm across runs, and "levels" map keys to states. Index 0 of each list is the main service.
  * The state of the last run (`memory`) has the alarms that it has `seen`, those that each service has notified about (`told`),
  * and the keys that have `ended` since the last notification about an end.
+ * `states` are the present states of the services in the monitoring system. Only a HARD state (`isHard`) has notified.
  */
 
 import type { State } from '@lvs/plugin'
@@ -41,9 +42,11 @@ export interface AlarmAssignment extends Omit<SavedAlarmState, 'notices'> {
 }
 
 /**
- * Decides which service notifies.
- * A monitoring system only notifies if a state changes, and an acknowledgement stops even that.
- * So each new alarm gets a service that is OK. A change counts once two runs in a row have seen it.
+ * Decides which service notifies. A monitoring system only notifies if a state changes, and an acknowledgement stops even that.
+ * So each new alarm gets a service that is OK. A change counts once two runs in a row have seen it. The steps:
+ * 1. Remove the alarms that have improved from what was notified. A numbered service without any alarm recovers.
+ * 2. Choose the state of the main service.
+ * 3. Give all new or worse alarms to one free numbered service. If all are busy, free the first one for a later run.
  */
 export function assignAlarms(
   { alarms, levels, deferred = [], stateOf, isHidden }: CurrentAlarms,
@@ -52,65 +55,72 @@ export function assignAlarms(
 ): AlarmAssignment {
   const { memory, states } = previous
   const seenState = stateOf(levels)
-  const known = listNotified(previous)
-  const followed = followSharedCauses(alarms, known, memory?.lost ?? [], time)
+  const notifiedBefore = listNotified(previous)
+  const sharedCauses = followSharedCauses(alarms, notifiedBefore, memory?.lost ?? [], time)
+  // A deferred fault is saved with the level OK. An empty `stamp`, as during an acknowledgement, keeps the saved one.
   const seen = joinLevels([levels, toLevels(deferred, 'OK')])
-  const now = { stamp: previous.stamp || (memory?.stamp ?? ''), seen, seenState, lost: followed.lost }
+  const toSave = { stamp: previous.stamp || (memory?.stamp ?? ''), seen, seenState, lost: sharedCauses.lost }
   const turns = Array<NumberedServiceAction>(alarmCount).fill('idle')
   // The main service has not notified yet, so its own change of state will cover all alarms.
   if (!previous.isHard || states[0] === 'OK')
-    return { ...now, state: seenState, told: [], ended: [], turns: turns.slice(1), over: [] }
+    return { ...toSave, state: seenState, told: [], ended: [], turns: turns.slice(1), over: [] }
 
-  const before = memory?.seen ?? new Map<string, State>()
+  const seenBefore = memory?.seen ?? new Map<string, State>()
   // An alarm only improves once two runs agree, so each key keeps its worse level of both.
-  const lasting = joinLevels([before, levels])
-  const notified = keepWorse(followed.told.map(each => lowerImprovedAlarms(each, lasting, isHidden)))
-  const all = joinLevels(notified)
-  const left = [...joinLevels(known).keys()].filter(key => !all.has(key))
-  const ended = uniq([...(memory?.ended ?? []), ...left]).filter(key => !levels.has(key))
+  const lasting = joinLevels([seenBefore, levels])
+  const notified = keepWorse(sharedCauses.told.map(each => lowerImprovedAlarms(each, lasting, isHidden)))
+  const allNotified = joinLevels(notified)
+  const dropped = [...joinLevels(notifiedBefore).keys()].filter(key => !allNotified.has(key))
+  const ended = uniq([...(memory?.ended ?? []), ...dropped]).filter(key => !levels.has(key))
 
+  // The indexes of the numbered services. A service is busy while it has an alarm, which it may not have reported yet.
   const numbered = [...notified.keys()].slice(1)
   const isBusy = (at: number) => notified[at]?.size !== 0
   const hasNotified = (at: number) => states[at] !== 'OK'
   // Hands the alarms of a numbered service over to the main one.
-  const release = (at: number, turn: NumberedServiceAction) => {
+  const release = (at: number, action: NumberedServiceAction) => {
     notified[0] = joinLevels([notified[0], notified[at]])
     notified[at] = new Map()
-    turns[at] = turn
+    turns[at] = action
   }
-  for (const at of numbered) turns[at] = isBusy(at) ? 'alarm' : known[at]?.size ? 'ended' : 'idle'
+  for (const at of numbered) turns[at] = isBusy(at) ? 'alarm' : notifiedBefore[at]?.size ? 'ended' : 'idle'
   // If the alarms of the main service have ended, it takes over those of a numbered one, whose recovery reports that end.
   const successor = numbered.findLast(at => isBusy(at) && hasNotified(at))
   if (!isBusy(0) && ended.length > 0 && successor !== undefined) release(successor, 'ended')
 
   // Each change between two non-OK states notifies again, so it waits for a second run, unless it is to CRITICAL.
-  const isCertain = seenState === 'CRITICAL' || seenState === memory?.seenState
-  const state = isCertain ? seenState : (memory?.state ?? seenState)
+  const isStateConfirmed = seenState === 'CRITICAL' || seenState === memory?.seenState
+  const state = isStateConfirmed ? seenState : (memory?.state ?? seenState)
   // While the state of the main service changes, no alarm is new: the next run knows whether that change has notified.
   const isNew = (key: string, level: State | undefined) =>
-    state === memory?.state && rankLevel(level) > rankLevel(all.get(key))
-  // If only a deferred fault remains, a numbered service must notify about it before it can report the end of the others.
-  // The last run has seen that fault too, so it does not wait for another one.
+    state === memory?.state && rankLevel(level) > rankLevel(allNotified.get(key))
+  // A new alarm waits for a second run, with one exception: no notified alarm remains, and the last run has seen one of the
+  // present faults as deferred (OK). A numbered service must notify about that fault before it can report the end of the others.
   const keys = [...levels.keys()]
-  const isConfirmed = keys.some(key => before.get(key) === 'OK') && !keys.some(key => all.has(key))
-  const news = new Map(
-    [...levels].filter(([key, level]) => isNew(key, level) && (isConfirmed || isNew(key, before.get(key)))),
+  const isImmediate =
+    keys.some(key => seenBefore.get(key) === 'OK') && !keys.some(key => allNotified.has(key))
+  const newAlarms = new Map(
+    [...levels].filter(
+      ([key, level]) => isNew(key, level) && (isImmediate || isNew(key, seenBefore.get(key))),
+    ),
   )
   const free = numbered.find(at => turns[at] === 'idle' && !hasNotified(at))
-  if (news.size > 0 && free !== undefined) {
-    notified[free] = news
+  if (newAlarms.size > 0 && free !== undefined) {
+    notified[free] = newAlarms
     turns[free] = 'alarm'
-  } else if (news.size > 0 && numbered.every(at => isBusy(at) && hasNotified(at))) release(1, 'moved')
+  } else if (newAlarms.size > 0 && numbered.every(at => isBusy(at) && hasNotified(at))) release(1, 'moved')
 
-  // `over` is reported in this run, and `open` later. A leftover fault notifies anyway, so the ended ones need no report then.
-  const [over, open] = turns.includes('ended') ? [ended, []] : [[], followed.hasLeftover ? [] : ended]
-  const isChanging = seen.size !== before.size || [...seen].some(([key, level]) => before.get(key) !== level)
+  // A service that recovers reports all ended keys (`over`). Otherwise they are saved for a later run, unless a leftover of a
+  // shared cause notifies anyway.
+  const [over, unsent] = turns.includes('ended') ? [ended, []] : [[], sharedCauses.hasLeftover ? [] : ended]
+  const isChanging =
+    seen.size !== seenBefore.size || [...seen].some(([key, level]) => seenBefore.get(key) !== level)
   return {
-    ...now,
+    ...toSave,
     ...(isChanging && { isChanging }),
     state,
     told: notified,
-    ended: open,
+    ended: unsent,
     turns: turns.slice(1),
     over,
   }
@@ -119,17 +129,18 @@ export function assignAlarms(
 /**
  * Returns the alarms that each service has notified about. Without saved state, every alarm is new.
  * `stamp` changes with each notification of the main service, which then has covered all alarms of the last run.
- * A suffix such as `/CRITICAL` means that some user did not get a notification with that state.
+ * A suffix such as `/CRITICAL` in the saved stamp means that some user does not get the next notification with that state.
  */
 export function listNotified({ memory, stamp, isHard, states }: PreviousResults): AlarmLevels[] {
   const notified = Array.from({ length: alarmCount }, (_, at): AlarmLevels => memory?.told[at] ?? new Map())
   if (memory === undefined || !isHard || states[0] === 'OK') return notified
-  const [[change], [earlier, ...repeats]] = [stamp.split('/'), memory.stamp.split('/')]
-  const hasReachedAll = change !== '' && change !== earlier && !repeats.includes(`${states[0]}`)
+  const [[stampNow], [stampBefore, ...missedStates]] = [stamp.split('/'), memory.stamp.split('/')]
+  const hasReachedAll = stampNow !== '' && stampNow !== stampBefore && !missedStates.includes(`${states[0]}`)
+  // An empty `told` means that the main service was OK or SOFT in the last run. It is HARD in this one, so it has notified since.
   if (memory.told.length > 0 && !hasReachedAll) return notified
-  const others = joinLevels(notified.slice(1))
-  const own = [...memory.seen].filter(([key, state]) => rankLevel(state) > rankLevel(others.get(key)))
-  return notified.with(0, joinLevels([notified[0], own]))
+  const ofNumbered = joinLevels(notified.slice(1))
+  const ofMain = [...memory.seen].filter(([key, state]) => rankLevel(state) > rankLevel(ofNumbered.get(key)))
+  return notified.with(0, joinLevels([notified[0], ofMain]))
 }
 
 /** Removes a key from a numbered service once the main service has notified about it at the same or a worse level. */
@@ -139,7 +150,10 @@ function keepWorse(notified: readonly AlarmLevels[]): AlarmLevels[] {
   return notified.map((each, at) => (at === 0 ? each : new Map([...each].filter(isWorse))))
 }
 
-/** Lowers or removes the notified alarms that have improved, so that they notify again if they come back. */
+/**
+ * Lowers or removes the notified alarms that have improved, so that they notify again if they come back.
+ * `lasting` has the worse level of the last two runs. An alarm that is hidden or UNKNOWN was not tested, and keeps its level.
+ */
 function lowerImprovedAlarms(
   notified: AlarmLevels,
   lasting: AlarmLevels,
@@ -147,9 +161,9 @@ function lowerImprovedAlarms(
 ): AlarmLevels {
   return new Map(
     [...notified].flatMap(([key, state]): [string, State][] => {
-      const now = lasting.get(key)
-      if (isHidden(key) || now === 'UNKNOWN' || rankLevel(now) >= rankLevel(state)) return [[key, state]]
-      return now === undefined ? [] : [[key, now]]
+      const level = lasting.get(key)
+      if (isHidden(key) || level === 'UNKNOWN' || rankLevel(level) >= rankLevel(state)) return [[key, state]]
+      return level === undefined ? [] : [[key, level]]
     }),
   )
 }
@@ -169,9 +183,10 @@ interface SharedCauseTracking {
 }
 
 /**
- * Tracks the pools of a shared cause, which fail and recover one by one. That sends no notification, but a fault that remains
- * after the repair does. `before` is the result of the last run. For each key, `began` is when it was first seen, `part` names
- * its shared cause, and `left` is since when it has outlasted that cause.
+ * Tracks the pools of a shared cause (such as one unreachable subnet), which fail and recover one by one. That sends no
+ * notification, but a fault that remains after the repair does. It first updates the record of each key, and then `told`.
+ * `before` has the records of the last run: `began` is when a key was first seen, or undefined if it was notified already.
+ * `part` names its shared cause, and `left` is since when it has outlasted that cause.
  */
 function followSharedCauses(
   alarms: LevelsByCause,
@@ -180,23 +195,25 @@ function followSharedCauses(
   now: number,
 ): SharedCauseTracking {
   const faults = [...alarms].flatMap(([fault, levels]) => (isFault(fault) ? { fault, levels } : []))
-  const owners = Map.groupBy(
+  const faultsByKey = Map.groupBy(
     faults.flatMap(({ fault, levels }) => [...levels.keys()].map(key => ({ key, fault }))),
     ({ key }) => key,
   )
-  const known = new Map(before.map(key => [key.key, key]))
-  const repaired = new Set(before.flatMap(({ key, part }) => (owners.has(key) ? [] : (part ?? []))))
-  const all: AlarmLevels = joinLevels(notified)
+  const recordsBefore = new Map(before.map(key => [key.key, key]))
+  // The shared causes of which at least one key has ended since the last run.
+  const repaired = new Set(before.flatMap(({ key, part }) => (faultsByKey.has(key) ? [] : (part ?? []))))
+  const allNotified: AlarmLevels = joinLevels(notified)
   const lost = new Map<string, LostKey>()
-  for (const [key, own] of owners) {
+  for (const [key, own] of faultsByKey) {
     const parts: string[] = own.flatMap(({ fault }) => identifyPart(fault) ?? [])
-    const old: LostKey | undefined = known.get(key)
+    // A key gets a record if its fault has a shared cause, or lies on the network path to the servers (`way`).
+    const old: LostKey | undefined = recordsBefore.get(key)
     if (
       old === undefined &&
       !own.some(({ fault }) => findFailureLocation(fault.cause) === 'way' || fault.shared)
     )
       continue
-    const { began, part, left }: Partial<LostKey> = old ?? { began: all.has(key) ? undefined : now }
+    const { began, part, left }: Partial<LostKey> = old ?? { began: allNotified.has(key) ? undefined : now }
     const hasLeft: boolean =
       part !== undefined && !parts.includes(part) && (left !== undefined || repaired.has(part))
     lost.set(key, hasLeft ? { key, began, part, left: left ?? now } : { key, began, part: parts[0] ?? part })
@@ -206,9 +223,10 @@ function followSharedCauses(
   let hasLeftover: boolean = false
   for (const { fault, levels } of faults) {
     // Skip the keys that several faults have, as the websites of one service do.
-    const keys: string[] = [...levels.keys()].filter(key => owners.get(key)?.length === 1)
-    const traces = keys.map(key => (lost.get(key)?.left === undefined ? undefined : known.get(key)))
-    if (isLeftover(fault, traces, now)) {
+    const keys: string[] = [...levels.keys()].filter(key => faultsByKey.get(key)?.length === 1)
+    // For each key that outlasts its shared cause, its record of the last run. Otherwise undefined.
+    const records = keys.map(key => (lost.get(key)?.left === undefined ? undefined : recordsBefore.get(key)))
+    if (isLeftover(fault, records, now)) {
       told = told.map(each => new Map([...each].filter(([key]) => !keys.includes(key))))
       for (const key of keys) lost.delete(key)
       hasLeftover = true
@@ -225,17 +243,18 @@ function identifyPart({ shared }: Fault): string | undefined {
 }
 
 /**
- * True if the fault remains after the repair of its shared cause.
- * A server that responds with an error has a fault of its own.
- * Any other failure counts after `maxLagMs`, because its recovery may only be late.
+ * True if two runs have seen that all keys of the fault outlast its shared cause. Never for a fault that was measured in client
+ * traffic, or whose keys were all notified before that cause (no `began`).
+ * It counts at once if the host of the server responds: with a closed port, with an error, or without a listening program.
+ * Any other failure counts after `maxLagMs`, because its recovery may only be late. So does a server that is `recovering`.
  */
-function isLeftover({ cause }: Fault, traces: readonly (LostKey | undefined)[], now: number): boolean {
-  if (hasTrait(cause.rule, 'of traffic') || !traces.some(trace => trace?.began !== undefined)) return false
+function isLeftover({ cause }: Fault, records: readonly (LostKey | undefined)[], now: number): boolean {
+  if (hasTrait(cause.rule, 'of traffic') || !records.some(each => each?.began !== undefined)) return false
   const location = findFailureLocation(cause)
-  const answers: boolean =
+  const responds: boolean =
     (location === 'port' || location === 'program' || hasTrait(cause.rule, 'no socket')) &&
     cause.values.defect !== 'recovering'
-  return traces.every(trace => trace?.left !== undefined && (answers || now - trace.left >= maxLagMs))
+  return records.every(each => each?.left !== undefined && (responds || now - each.left >= maxLagMs))
 }
 
 /**
@@ -248,8 +267,8 @@ function addFollowers(
   fresh: readonly string[],
 ): AlarmLevels[] {
   const all: AlarmLevels = joinLevels(notified)
-  const first: AlarmLevels | undefined = notified.find(each => fresh.some(key => each.has(key)))
-  const max: number = fresh.reduce((worst, key) => Math.max(worst, rankLevel(first?.get(key))), 0)
+  const notifying: AlarmLevels | undefined = notified.find(each => fresh.some(key => each.has(key)))
+  const max: number = fresh.reduce((worst, key) => Math.max(worst, rankLevel(notifying?.get(key))), 0)
   const followers = [...levels].filter(([key, level]) => !all.has(key) && rankLevel(level) <= max)
-  return notified.map(each => (each === first ? joinLevels([each, followers]) : each))
+  return notified.map(each => (each === notifying ? joinLevels([each, followers]) : each))
 }

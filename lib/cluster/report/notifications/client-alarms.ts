@@ -2,6 +2,7 @@
  * Computes the alarms of the service Clients (`--about clients`) from the faults of a cluster, and defines the result type that
  * the redundancy service shares. An alarm is a key with a state, and a new or worse key notifies.
  * The key is that of a service or a VIP, perhaps with a suffix: `TCP 192.0.2.10:80 for part shop.example.com`.
+ * A fault is one cause with its consequences. Each of its `impacts` names a service or a VIP (`target`) whose clients it affects.
  */
 
 import type { NonEmpty } from '@lvs/host/data'
@@ -64,8 +65,9 @@ export function reportClientAlarms(summary: Summary): AlarmReport {
   const alarms = listClientAlarms(summary)
   // The saved state lists all client impacts before the UNKNOWN alarms.
   const levels = joinLevels([...listImpacts(alarms).map(levelsOfImpact), ...alarms.values()])
+  // An OK result names what it does not cover: the targets with a hop that lacks evidence, and the hosts without results.
   const unproven = alarms.size === 0 ? listUnproven(cluster) : []
-  const unseen: string[] = listUncheckedHosts(cluster)
+  const uncheckedHosts: string[] = listUncheckedHosts(cluster)
   const targets = Map.groupBy(
     [...cluster.vips.map(({ address }) => address), ...cluster.services],
     keyOfTarget,
@@ -74,17 +76,19 @@ export function reportClientAlarms(summary: Summary): AlarmReport {
     alarms,
     levels,
     stateOf: some => findWorst(some.values()),
+    // No alarm ends while the whole cluster or its own service cannot be tested.
     isHidden: key => levels.has(wholeCluster) || levels.get(keyOfService(key)) === 'UNKNOWN',
     describeWho: (some, notified) => describeAffectedClients(some, cluster, notified),
     allClear:
       describeTestResults(cluster) +
       mentionGaps([
         ...(unproven.length === 0 ? [] : [`the way to ${listTargets(unproven)}`]),
-        ...(unseen.length === 0 ? [] : [`the state of ${joinWords(unseen, 3)}`]),
+        ...(uncheckedHosts.length === 0 ? [] : [`the state of ${joinWords(uncheckedHosts, 3)}`]),
         ...findClaim(cluster).uncheckedWebsites,
         ...listHiddenTraffic(cluster).map(({ subject }) => subject),
       ]),
     describeEnd(keys, who) {
+      // Name the websites or pools that work again, or else the services and VIPs.
       const parts = uniq(keys.flatMap(key => key.split(forPart)[1] ?? []))
       const back = keys.flatMap(key => targets.get(key.replace(forAll, '')) ?? [])
       const names: string = parts.length > 0 ? joinWords(parts, 2) : back.length > 0 ? listTargets(back) : ''
@@ -94,8 +98,8 @@ export function reportClientAlarms(summary: Summary): AlarmReport {
 }
 
 /**
- * Lists the hosts with an UNKNOWN check, which may have missed an impact on clients.
- * A director that is down has no clients, and is left out.
+ * Lists the hosts with an UNKNOWN check, which may have missed an impact on clients. A lost source alone does not count.
+ * A director that is known to be down has no clients, and is left out.
  */
 function listUncheckedHosts(cluster: Cluster): string[] {
   const isUnseen = (problem: Problem): boolean =>
@@ -111,8 +115,9 @@ export function isBlindSpot({ rule, state }: Problem): boolean {
 }
 
 /**
- * Lists the impacts on clients, and the faults that leave the state of clients unknown.
- * The client and the redundancy service both use it.
+ * Lists the impacts on clients, and the faults that leave the state of clients unknown. Planned work has only the latter.
+ * Without any, the whole cluster is still UNKNOWN if services may be missing, or if nothing shows that clients are served.
+ * The first UNKNOWN fault, if any, is then the cause. The client and the redundancy service both use this function.
  */
 export function listClientAlarms({ cluster, causes, planned, explain }: Summary): LevelsByCause {
   const alarms: LevelsByCause = dropEmpty(
@@ -122,19 +127,21 @@ export function listClientAlarms({ cluster, causes, planned, explain }: Summary)
     }),
   )
   if (alarms.size > 0) return alarms
-  const fault = causes.find(({ state }) => state === 'UNKNOWN')
+  const unknownFault = causes.find(({ state }) => state === 'UNKNOWN')
   const doubt: AlarmLevels = toLevels([wholeCluster], 'UNKNOWN')
   const { ways: paths } = followClients(cluster)
   // A path without a service and a VIP stands for those that no director has described.
   if (paths.some(({ service, vip }) => !service && !vip))
-    return new Map([[reportUndescribed(fault, explain), doubt]])
-  return new Map(hasClientEvidence(paths, cluster) ? [] : [[fault, doubt]])
+    return new Map([[reportUndescribed(unknownFault, explain), doubt]])
+  return new Map(hasClientEvidence(paths, cluster) ? [] : [[unknownFault, doubt]])
 }
 
+/** Returns the keys of one impact: that of its target, one more for a total outage, and one for each failing website or pool. */
 function levelsOfImpact({ target, state, part, problem, isSeen }: ClientImpact): AlarmLevels {
   const key: string = keyOfTarget(target)
   const { clients, values } = problem
-  // A bad certificate is no total outage, because some clients accept any. `isSeen`: a request through the VIP has shown it.
+  // A total outage needs a request through the VIP that has shown it (`isSeen`). A bad certificate is none, because some clients
+  // accept any. Nor is the failed request for one website.
   const isTotal: boolean =
     isSeen && clients === 'all fail' && !hasTrait(values.reason, 'certificate') && !isOfWebsite(problem)
   const parts = part?.websites ?? part?.pools?.map(name => `the pool ${name}`) ?? []
@@ -142,6 +149,7 @@ function levelsOfImpact({ target, state, part, problem, isSeen }: ClientImpact):
   return toLevels([key, ...(isTotal ? [key + forAll] : []), ...ofParts], state)
 }
 
+/** Returns the keys of the services that could not be tested because of a fault. A problem that names none concerns them all. */
 function listDoubtKeys(fault: Fault): string[] {
   return problemsOf(fault)
     .filter(isDoubt)
@@ -160,6 +168,7 @@ export function listImpacts(
   })
 }
 
+/** Returns the cause for an unknown configuration. `fault` may explain it, and then adds its rule, its reason and its steps. */
 function reportUndescribed(fault: Fault | undefined, explain: Summary['explain']): Cause {
   const text: string = 'no director has reported its configuration, so VIPs and services may be missing'
   const concern: Cause = { rule: 'description-missing', state: 'UNKNOWN', about: {}, text, actions: [] }
@@ -170,7 +179,10 @@ function reportUndescribed(fault: Fault | undefined, explain: Summary['explain']
   return { ...concern, rule, values, text: `${text}. ${beginSentence(reason[0])}`, actions }
 }
 
-/** True if a service got a test request, or evidence covers each hop of one service (of one VIP if no service is known). */
+/**
+ * True if a service got a test request, or evidence covers each hop of one service (of one VIP if no service is known). `findEnd`
+ * returns the hop that lacks evidence. Without any path, an active director is enough. A run on one host shows too little.
+ */
 function hasClientEvidence(
   paths: readonly ServicePath[],
   { isOneHost, directors, services }: Cluster,

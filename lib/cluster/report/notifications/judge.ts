@@ -2,6 +2,8 @@
  * Writes the results of the monitoring services that notify: Clients and Redundancy (`--about`). Each has a main service, which
  * also writes the results of its numbered services. These notify about further problems while the main one is in alarm.
  * `previous` has the last results from the monitoring system, and `memory` is the state that one run passes to the next.
+ * An alarm has a key, and "levels" map keys to states. `notified` has the levels that were notified already.
+ * `who` is the sentence about the affected clients. A "cause" is a fault or a failover risk.
  */
 
 import type { NonEmpty } from '@lvs/host/data'
@@ -46,6 +48,7 @@ import { holdAlarm, holdState } from './hold.ts'
 import { addStateLoss, provesRecovery, replaceLostMemory, trackState } from './lost-state.ts'
 import { explainUnknownRedundancy, reportRedundancyAlarms } from './redundancy.ts'
 
+/** The most faults that one list of a result names. */
 const maxListed = 10
 
 /** The alarms of one service, with what is needed to write them. `status` is the command that shows all details. */
@@ -56,29 +59,36 @@ interface AlarmContext extends AlarmReport {
   readonly isNotification: boolean
 }
 
-/** Returns the verdict for `--about`. */
+/**
+ * Returns the result of the main service for `--about`. The steps:
+ * 1. Redundancy keeps its last state if this run shows nothing about it.
+ * 2. Find the alarms. Without any, Clients keeps its alarm while a recovery is not proven.
+ * 3. Add an alarm if the saved state was lost.
+ * 4. Write the text. With `--previous`, also assign the alarms to the services, and save the state for the next run.
+ */
 export function judgeQuestion(summary: Summary, options: ClusterOptions): Finding {
-  const { about, previous: given } = options
+  const { about, previous: lastResults } = options
   const { cluster } = summary
   const whyUnknown: string | undefined =
     about === 'redundancy' ? explainUnknownRedundancy(summary) : undefined
-  if (given !== undefined && whyUnknown !== undefined) return holdState(given, whyUnknown)
-  const notified = joinLevels(given === undefined ? [] : listNotified(given))
-  const found = about === 'clients' ? reportClientAlarms(summary) : reportRedundancyAlarms(summary, notified)
+  if (lastResults !== undefined && whyUnknown !== undefined) return holdState(lastResults, whyUnknown)
+  const notified = joinLevels(lastResults === undefined ? [] : listNotified(lastResults))
+  const ofRun = about === 'clients' ? reportClientAlarms(summary) : reportRedundancyAlarms(summary, notified)
   const status = writeCommandLine('status', nameCluster(options))
-  const mayRecover: boolean = about === 'clients' && found.alarms.size === 0
-  const kept: Finding | undefined = mayRecover && given ? holdAlarm(given, cluster, status) : undefined
-  if (kept !== undefined) return kept
+  const mayRecover: boolean = about === 'clients' && ofRun.alarms.size === 0
+  const heldAlarm: Finding | undefined =
+    mayRecover && lastResults ? holdAlarm(lastResults, cluster, status) : undefined
+  if (heldAlarm !== undefined) return heldAlarm
   const tracking = trackState(cluster, options)
   // After a loss of the state directory, no alarm may end until a run proves the recovery.
-  const isLost: boolean = tracking.lostAt !== undefined && !provesRecovery(found, cluster, options)
-  const answer: AlarmReport = isLost ? addStateLoss(found, cluster, status) : found
-  const context: AlarmContext = { ...answer, status, summary, isNotification: isBrief(options) }
-  if (answer.alarms.size === 0) return reportCalm(context, about === 'clients')
-  const finding: Finding = reportAlarms(answer.alarms, notified, context)
-  if (given === undefined) return finding
-  const previous: PreviousResults = replaceLostMemory(given, answer)
-  const assignment = assignAlarms(answer, previous, cluster.ended)
+  const isLost: boolean = tracking.lostAt !== undefined && !provesRecovery(ofRun, cluster, options)
+  const alarmReport: AlarmReport = isLost ? addStateLoss(ofRun, cluster, status) : ofRun
+  const context: AlarmContext = { ...alarmReport, status, summary, isNotification: isBrief(options) }
+  if (alarmReport.alarms.size === 0) return reportCalm(context, about === 'clients')
+  const finding: Finding = reportAlarms(alarmReport.alarms, notified, context)
+  if (lastResults === undefined) return finding
+  const previous: PreviousResults = replaceLostMemory(lastResults, alarmReport)
+  const assignment = assignAlarms(alarmReport, previous, cluster.ended)
   const memory = writeMemory({
     ...assignment,
     tracking,
@@ -87,22 +97,26 @@ export function judgeQuestion(summary: Summary, options: ClusterOptions): Findin
   return { ...finding, state: assignment.state, memory }
 }
 
-/** Reports that there is no alarm. The first line mentions no failures of clients, which would contradict the state OK. */
+/**
+ * Reports that there is no alarm. The first line only begins with the sentence about clients if that is good news.
+ * Failures that are too new to notify (`tooNew`) would contradict the state OK, so they get a later line.
+ * `basis` is the client traffic that supports an OK result. Only the service Clients shows it.
+ */
 function reportCalm(context: AlarmContext, isAboutClients: boolean): Finding {
   const { cluster, basis } = context.summary
   const [who] = context.describeWho(new Map())
-  const brief: string | undefined = describePendingImpact(cluster)
-  const pending: string[] = isAboutClients ? [noLastingFault] : []
-  const start: string[] = brief === undefined && who.state === 'OK' ? [who.text] : pending
+  const tooNew: string | undefined = describePendingImpact(cluster)
+  const neutralStart: string[] = isAboutClients ? [noLastingFault] : []
+  const start: string[] = tooNew === undefined && who.state === 'OK' ? [who.text] : neutralStart
   const evidence: string[] =
     isAboutClients && basis.length > 0 ? describeTrafficEvidence(cluster, claimsOwnRequests(cluster)) : []
   return state('OK', [...start, context.allClear].map(sanitizeForNotification).join('. '), {
-    explanation: [...(brief === undefined ? [] : [brief]), ...evidence].map(sanitizeForNotification),
+    explanation: [...(tooNew === undefined ? [] : [tooNew]), ...evidence].map(sanitizeForNotification),
     children: listFaultsWithoutAlarm(context).map(each => state('OK', sanitizeForNotification(each))),
   })
 }
 
-/** Lists the faults that cause no alarm. */
+/** Lists the faults that cause no alarm: planned work, those that wait (`held`), and with -v or JSON those that are over. */
 function listFaultsWithoutAlarm({ summary, held = [], traces = [], isNotification }: AlarmContext): string[] {
   return [
     ...summary.planned.slice(0, maxListed).map(fault => `planned: ${summary.explain(fault).reason[0]}`),
@@ -112,7 +126,8 @@ function listFaultsWithoutAlarm({ summary, held = [], traces = [], isNotificatio
 
 /**
  * Writes the results of the numbered services, which they repeat until the next run of the main one.
- * `turns` says what each must do. In `states` and `told`, index 0 is the main service.
+ * `turns` says what each must do: report its `alarm`, recover because that has `ended` or has `moved` to the main service, or
+ * stay `idle`. `over` are the keys that have ended. Only `states` and `told` begin with the main service, hence `at + 1`.
  */
 function writeNotices(
   { turns, told: notified, over }: AlarmAssignment,
@@ -129,21 +144,24 @@ function writeNotices(
   })
   return turns.map((turn, at) => {
     const last = memory?.notices[at]
-    const isShown = states[at + 1] !== 'OK'
+    const isInAlarm = states[at + 1] !== 'OK'
     const own = notified[at + 1] ?? new Map()
     const alarms = selectKeys(context.alarms, own)
     if (turn === 'ended') return recover(who => context.describeEnd(over, who))
     if (turn === 'moved') return recover(describeMove)
     // Keep the last result until the numbered service has picked up its recovery.
-    if (turn === 'idle') return isShown ? last : undefined
+    if (turn === 'idle') return isInAlarm ? last : undefined
     if (last === undefined || last.state === 'OK')
       return { state: context.stateOf(own), ...writeAbout(alarms) }
     // Keep the state, because another one would notify again. Only update the text once the first one has been sent.
-    return isShown && alarms.size > 0 ? { ...last, ...writeAbout(alarms) } : last
+    return isInAlarm && alarms.size > 0 ? { ...last, ...writeAbout(alarms) } : last
   })
 }
 
-/** Reports the alarms, worst first. `begin` makes the beginning of the line from the sentence about clients. */
+/**
+ * Writes the result for these alarms. The worst cause gets the first line and the body, and each other one a child finding.
+ * `begin` makes the beginning of the first line from the sentence about clients.
+ */
 function reportAlarms(
   alarms: LevelsByCause,
   notified: AlarmLevels,
@@ -151,48 +169,54 @@ function reportAlarms(
   begin = (who: string) => who,
 ): Finding {
   const ranked = [...rankByLevel(alarms, notified)]
-  const first: LevelsByCause = new Map(ranked.slice(0, 1))
+  const worst: LevelsByCause = new Map(ranked.slice(0, 1))
   const others = ranked.slice(1)
-  const [cause] = first.keys()
-  const [who, ...more] = context.describeWho(first, notified)
-  const impacts: ClientImpact[] = listImpacts(first)
+  const [cause] = worst.keys()
+  const [who, ...moreAboutClients] = context.describeWho(worst, notified)
+  const impacts: ClientImpact[] = listImpacts(worst)
   const words: CauseWords = explainForImpacts(cause, impacts, context.summary)
+  // The suffix of the first line counts the other faults. If there is room, it names their further services, or else their hosts.
   const listAffected = (some: readonly ClientImpact[]) => new Set(some.map(({ target }) => target))
-  const affected = [...listAffected(listImpacts(others, notified)).difference(listAffected(impacts))]
-  const hosts: string[] = [...listHosts(others).difference(listHosts(first))]
-  const where: string = hosts.length === 0 ? '' : `, on ${joinWords(hosts, 2)}`
-  const which: string = affected.length === 0 ? where : `, for ${listTargets(affected)}`
-  const ends: string[] =
+  const otherTargets = [...listAffected(listImpacts(others, notified)).difference(listAffected(impacts))]
+  const otherHosts: string[] = [...listHosts(others).difference(listHosts(worst))]
+  const where: string = otherHosts.length === 0 ? '' : `, on ${joinWords(otherHosts, 2)}`
+  const which: string = otherTargets.length === 0 ? where : `, for ${listTargets(otherTargets)}`
+  const suffixes: string[] =
     others.length === 0 ? [] : [which, ''].map(each => ` (and ${count(others.length, 'more fault')}${each})`)
+  // Another cause repeats neither the sentence about clients nor the first step of the worst one.
   const reportOther = ([other, levels]: [Cause | undefined, AlarmLevels]): Finding => {
     const [whoElse] = context.describeWho(new Map([[other, levels]]), notified)
-    const own: CauseWords = explainCause(other, context.summary)
-    const [why] = writeReason(other, own, context)
+    const otherWords: CauseWords = explainCause(other, context.summary)
+    const [why] = writeReason(other, otherWords, context)
     const text = [...(whoElse.text === who.text ? [] : [whoElse.text]), why]
       .map(sanitizeForNotification)
       .join('. ')
     const isNew = ({ label, text }: NextStep): boolean =>
       label !== words.steps[0]?.label || text !== words.steps[0].text
-    const steps: NextStep[] = listOwnSteps(own, context).filter(isNew)
+    const steps: NextStep[] = listOwnSteps(otherWords, context).filter(isNew)
     const finding: Finding = report(other, context.stateOf(levels), text)
     if (!context.isNotification) return { ...finding, actions: listHints(steps.slice(0, 1), context) }
     return { ...finding, explanation: listTexts(writeStepLines(steps, context.status).slice(0, 1)) }
   }
+  // `starts`, `reason` and `suffixes` each list wordings, the longest first. `rest` is the part of the reason that does not fit.
   const starts: string[] = [who.text, who.brief].flatMap(each => (each === undefined ? [] : begin(each)))
   const reason: NonEmpty<string> = writeReason(cause, words, context)
-  const { line, rest } = writeFirstLine(starts, reason, ends)
+  const { line, rest } = writeFirstLine(starts, reason, suffixes)
   const steps: readonly NextStep[] = cause === undefined ? [] : listOwnSteps(words, context)
   const stepLines: OutputLine[] = writeStepLines(steps, context.status)
   const step: string | undefined = stepLines[0]?.text
   // Put the step into the first line if it fits, because the default notification of Nagios has only that line.
-  const whole: string | undefined = step && `${sanitizeForNotification(line)}. ${upperFirst(step)}`
+  // It must not interrupt a sentence that continues in the next line.
+  const lineWithStep: string | undefined = step && `${sanitizeForNotification(line)}. ${upperFirst(step)}`
   const needsNextLine: boolean = isContinuation(rest[0])
-  const hasStep: boolean = whole !== undefined && whole.length <= usualFreeLength && !needsNextLine
+  const hasStep: boolean =
+    lineWithStep !== undefined && lineWithStep.length <= usualFreeLength && !needsNextLine
   const head: Finding = report(
     cause,
     context.stateOf(listLevels(alarms)),
-    (hasStep && whole) || sanitizeForNotification(line),
+    (hasStep && lineWithStep) || sanitizeForNotification(line),
   )
+  // `comparison` says how the other directors respond to the same request. Its line has a lower priority.
   const comparison: string | undefined = isFault(cause) ? cause.cause.values.comparison : undefined
   const facts: OutputLine[] = [...makeCauseLines(rest, comparison), ...words.background]
   const children: Finding[] = others.slice(0, maxListed).map(reportOther)
@@ -203,7 +227,7 @@ function reportAlarms(
         ...facts,
         ...makeLines(
           'clients',
-          more.map(({ text }) => text),
+          moreAboutClients.map(({ text }) => text),
         ),
       ].map(protect),
       ...stepLines.slice(hasStep ? 1 : 0),
@@ -220,7 +244,7 @@ function reportAlarms(
       ? []
       : [sanitizeForNotification(`the checks report: ${reason[0]}`)],
     children: [
-      ...more.map(sentence => state(sentence.state, sanitizeForNotification(sentence.text))),
+      ...moreAboutClients.map(sentence => state(sentence.state, sanitizeForNotification(sentence.text))),
       ...children,
       ...listFaultsWithoutAlarm(context).map(each => state('OK', sanitizeForNotification(each))),
     ],
@@ -236,8 +260,8 @@ function listHosts(alarms: Iterable<readonly [Cause | undefined, AlarmLevels]>):
 }
 
 /**
- * Returns the text for the cause of these impacts. If the fault consists of failed connections to several services, the text only
- * names those of these impacts, and not those of an older outage.
+ * Returns the text for the cause of these impacts. If the fault consists of failed connections to several services (`alike`), the
+ * text only names those of these impacts, and not those of an older outage. A `shared` cause of several pools keeps its text.
  */
 function explainForImpacts(
   cause: Cause | undefined,

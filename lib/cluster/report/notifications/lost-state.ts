@@ -26,7 +26,9 @@ function lacksMemory({ receipt, memory }: PreviousResults): boolean {
 
 /**
  * Notices whether the open alarm of a service has lost its saved state. `lostAt` is set from then until --confirm-repair.
- * `since` is when the present state file began, so a value after `trustedUntil` means that it was replaced.
+ * `savedState` describes the state file: when it began (`since`), the last --confirm-repair (`confirmed`), and why this run could
+ * not write it (`refusal`). It is absent if the state directory is switched off.
+ * `trustedUntil` is not before the beginning of the file that the last run has used, so a later `since` means a replaced file.
  * With --handover, the output carries the state, so nothing is tracked.
  */
 export function trackState(
@@ -37,17 +39,20 @@ export function trackState(
   const { trustedUntil, lostAt } = previous.memory?.tracking ?? {}
   const { since = 0, confirmed = 0, refusal } = savedState ?? {}
   // A refused write only counts for Clients. Redundancy has an alarm of its own for it.
-  const isBroken: boolean = refusal ? about === 'clients' : since > (trustedUntil ?? since)
+  const isLostNow: boolean = refusal ? about === 'clients' : since > (trustedUntil ?? since)
   // The clock may have been set back since the loss.
-  const earlier: number | undefined = lostAt && lostAt > confirmed ? Math.min(lostAt, ended) : undefined
-  const isOpen: boolean = previous.isHard && previous.states[0] !== 'OK'
+  const openLoss: number | undefined = lostAt && lostAt > confirmed ? Math.min(lostAt, ended) : undefined
+  const isInAlarm: boolean = previous.isHard && previous.states[0] !== 'OK'
   return {
     trustedUntil: savedState ? (refusal ? undefined : Math.max(trustedUntil ?? ended, since)) : trustedUntil,
-    lostAt: !isOpen ? undefined : isBroken || lacksMemory(previous) ? ended : earlier,
+    lostAt: !isInAlarm ? undefined : isLostNow || lacksMemory(previous) ? ended : openLoss,
   }
 }
 
-/** True if this run shows by itself that no alarm remains, whatever the lost state had contained. */
+/**
+ * True if this run shows by itself that no alarm remains, whatever the lost state had contained.
+ * Clients needs responses to the real clients of all services (`served`). Redundancy needs all sources, and no waiting fault.
+ */
 export function provesRecovery(answer: AlarmReport, cluster: Cluster, { about }: ClusterOptions): boolean {
   if (answer.alarms.size > 0 || cluster.savedState?.refusal) return false
   if (about === 'clients') return findClaim(cluster).strength === 'served'
@@ -57,6 +62,7 @@ export function provesRecovery(answer: AlarmReport, cluster: Cluster, { about }:
 /**
  * Adds the loss to the alarms, and keeps all others from ending. Beside another alarm, it sends no notification.
  * `status` is the command that shows the cluster.
+ * `alarms` are the causes for the text. Only `levels` notify, and `isHidden` keeps an alarm from ending.
  */
 export function addStateLoss(answer: AlarmReport, { savedState }: Cluster, status: string): AlarmReport {
   const { reason, actions = [] } = savedState?.refusal ?? {}

@@ -1,6 +1,8 @@
 /**
- * Computes the alarms of the redundancy service: the faults that do not affect clients yet, and the failover risks.
- * An alarm is a key with a state, and a new key notifies. A key is a host, a tab, and what is wrong there.
+ * Computes the alarms of the redundancy service: the faults that do not affect clients yet, and the failover risks. An alarm is a
+ * key with a state, and a new key notifies. A key is a host, a tab, and what is wrong there. A fault has a `cause`, the same
+ * problem on each host (`alike`), and `consequences`. `shows` is the component that a problem shows to fail. `planned` are the
+ * names in maintenance, and `outlook` has the simulated failures. `.or(x)` gives x for an unknown value.
  */
 
 import { describeAge } from '@lvs/host/data'
@@ -34,14 +36,16 @@ import {
 } from './client-alarms.ts'
 
 /**
- * Computes the alarms about faults that do not affect clients yet.
+ * Computes the alarms about faults that do not affect clients yet. It sets three kinds of faults aside: those that the service
+ * Clients reports, the traces of an earlier incident, and those within their grace period. Then it adds the failover risks.
  * `notified` holds the open alarms, which do not end when clients begin to be affected.
  */
 export function reportRedundancyAlarms(summary: Summary, notified: AlarmLevels): AlarmReport {
   const { cluster, causes, outlook, explain } = summary
   const { planned, failure, findDirector } = cluster
-  const ofClients = listClientAlarms(summary)
+  const clientAlarms = listClientAlarms(summary)
   const withImpact = new Set<Cause>(causes.filter(({ impacts }) => impacts.length > 0))
+  // True if clients are affected because a tracked script fails, and no other director has taken over.
   const lacksTakeover = causes.some(
     cause => withImpact.has(cause) && cause.alike.some(({ rule }) => rule === 'no-takeover'),
   )
@@ -50,21 +54,22 @@ export function reportRedundancyAlarms(summary: Summary, notified: AlarmLevels):
     const { cause } = fault
     const director = cause.place === 'director' ? findDirector(cause.host) : undefined
     const isAbsent = director !== undefined && !(director.isUp.or(true) && director.keepalived.or(true))
-    // A cause that is only suspected may be a fault of its own, so it alarms here too. The exceptions are a tracked script,
-    // which watches the service, and a director that is absent during its downtime.
+    // A cause that is only suspected (`isUnproven`) may be a fault of its own, so it alarms here too.
+    // The exceptions are a tracked script, which watches the service, and a director that is absent during its downtime.
     if (withImpact.has(fault))
       return (
         !fault.isUnproven ||
         cause.shows === 'tracker' ||
         (isAbsent && fault.alike.every(({ host }) => planned.includes(host)))
       )
+    // Clients reports a service that could not be tested. If nothing at all was checked (`failure`), both services report that.
     if (isDoubt(cause)) return failure === undefined
     if (isBehindOutage(fault, causes)) return true
     // An absent standby is why the VIP stays with a dead service, so it belongs to that outage.
     return lacksTakeover && isAbsent && hasTrait(cause.rule, 'absence')
   }
   const leftToClients = new Set(causes.filter(isLeftToClients))
-  // Log lines of an earlier incident do not notify again.
+  // Log lines of an earlier incident do not notify again. A run for a person (no `isForNotification`) hides and delays nothing.
   const traces = new Set(
     causes.filter(cause => cluster.isForNotification && belongsToEarlierIncident(cause, cluster)),
   )
@@ -73,6 +78,7 @@ export function reportRedundancyAlarms(summary: Summary, notified: AlarmLevels):
       cause => cluster.isForNotification && !leftToClients.has(cause) && mayWait(cause, cluster, notified),
     ),
   )
+  // A fault that is left to Clients only keeps the keys that are notified already, at their notified levels.
   const levelsOf = (fault: Fault): AlarmLevels =>
     joinLevels(
       listKeyedProblems(fault).map(problem =>
@@ -87,19 +93,19 @@ export function reportRedundancyAlarms(summary: Summary, notified: AlarmLevels):
     ...due.map(fault => [fault, levelsOf(fault)] as const),
     ...listFailoverRisks(summary, notified),
   ])
-  const unchecked = mentionUnchecked(cluster, outlook?.unseen)
-  const silent = [...cluster.directors, ...cluster.realServers].flatMap(({ name, agent, isPlanned }) =>
+  const uncheckedSuffix = mentionUnchecked(cluster, outlook?.unseen)
+  const silentHosts = [...cluster.directors, ...cluster.realServers].flatMap(({ name, agent, isPlanned }) =>
     agent.or(true) || isPlanned ? [] : name,
   )
   const withoutHelper = cluster.problems.flatMap(({ rule, host }) => (rule === 'door-failed' ? host : []))
-  const [who] = describeAffectedClients(ofClients, cluster)
-  const hasNoClientAlarm = ofClients.size === 0
-  const isPending: boolean = describePendingImpact(cluster) !== undefined
-  const isServed: boolean = hasNoClientAlarm && !isPending
+  const [who] = describeAffectedClients(clientAlarms, cluster)
+  const hasNoClientAlarm = clientAlarms.size === 0
+  const hasPendingImpact: boolean = describePendingImpact(cluster) !== undefined
+  const isServed: boolean = hasNoClientAlarm && !hasPendingImpact
   const heldRisks: string[] = (outlook?.weaknesses ?? [])
     .filter(({ keys }) => !keys.some(key => isDue(key, outlook, notified)))
     .map(describeFailoverRisk)
-  const describeClear = (): string => {
+  const describeNoAlarm = (): string => {
     const start: string = isServed ? '' : 'No alarm yet. '
     const lost: string[] = [...waiting]
       .flatMap(listKeyedProblems)
@@ -111,7 +117,7 @@ export function reportRedundancyAlarms(summary: Summary, notified: AlarmLevels):
     if (!hasNoClientAlarm) return 'Nothing is broken beyond what the service Clients reports'
     if (planned.length > 0)
       return `${withVerb(planned, 'is', 'are', 3)} in maintenance, and nothing else is broken`
-    return (isPending ? noLastingFault : 'Nothing is broken') + mentionUntestedStandbys(cluster)
+    return (hasPendingImpact ? noLastingFault : 'Nothing is broken') + mentionUntestedStandbys(cluster)
   }
   return {
     alarms,
@@ -123,15 +129,17 @@ export function reportRedundancyAlarms(summary: Summary, notified: AlarmLevels):
     deferred: [...leftToClients]
       .flatMap(listKeyedProblems)
       .flatMap(problem => listFaultKeys(problem, notified)),
+    // Redundancy is never CRITICAL.
     stateOf: some => (findWorst(some.values()) === 'CRITICAL' ? 'WARNING' : findWorst(some.values())),
-    isHidden: key => failure !== undefined || [...silent, ...withoutHelper].includes(hostOfFault(key)),
+    // No alarm ends while nothing was checked, or while the agent or the privileged helper of its host fails.
+    isHidden: key => failure !== undefined || [...silentHosts, ...withoutHelper].includes(hostOfFault(key)),
     describeWho(some) {
       // If these causes affect clients themselves, name that impact, because the text calls them its possible cause.
-      const own: LevelsByCause = new Map([...ofClients].filter(([cause]) => some.has(cause)))
+      const own: LevelsByCause = new Map([...clientAlarms].filter(([cause]) => some.has(cause)))
       return [own.size > 0 ? describeAffectedClients(own, cluster)[0] : who]
     },
     isUnrelated: cause => withImpact.size > 0 && !withImpact.has(cause),
-    allClear: describeClear() + unchecked,
+    allClear: describeNoAlarm() + uncheckedSuffix,
     describeEnd(keys, who) {
       const hosts = uniq(keys.map(hostOfFault).filter(Boolean))
       const excused = hosts.filter(host => planned.includes(host))
@@ -143,22 +151,27 @@ export function reportRedundancyAlarms(summary: Summary, notified: AlarmLevels):
   }
 }
 
-/** Returns why the snapshot shows nothing about redundancy, if the service Clients already reports that reason. */
+/**
+ * Returns why the snapshot shows nothing about redundancy, if the service Clients already reports that reason: the monitoring
+ * host has lost its own network, no agent of a director responds, or the monitoring host is overloaded (`isStarved`).
+ */
 export function explainUnknownRedundancy(summary: Summary): string | undefined {
   const { failure, directors, isStarved } = summary.cluster
   if (failure?.isCutOff) return 'the monitoring host is cut off'
-  const isSilent: boolean = directors.length > 0 && directors.every(({ agent }) => !agent.or(false))
-  if (!isSilent && !isStarved) return undefined
-  const ofClients: State = findWorst(listLevels(listClientAlarms(summary)).values())
-  // An outage does not explain the silent agent of a director that answers ping.
-  const isAlive: boolean = directors.some(({ answersPing }) => answersPing.or(false))
-  if (isSilent && (isAlive ? ofClients === 'UNKNOWN' : ofClients !== 'OK')) return 'no director answers'
-  return isStarved && ofClients === 'UNKNOWN' && summary.state === 'UNKNOWN' ? overload.text : undefined
+  const areAllSilent: boolean = directors.length > 0 && directors.every(({ agent }) => !agent.or(false))
+  if (!areAllSilent && !isStarved) return undefined
+  const clientState: State = findWorst(listLevels(listClientAlarms(summary)).values())
+  // Any alarm of Clients covers directors that are dead. If one answers ping, an outage does not explain its silent agent.
+  const isAnyAlive: boolean = directors.some(({ answersPing }) => answersPing.or(false))
+  if (areAllSilent && (isAnyAlive ? clientState === 'UNKNOWN' : clientState !== 'OK'))
+    return 'no director answers'
+  return isStarved && clientState === 'UNKNOWN' && summary.state === 'UNKNOWN' ? overload.text : undefined
 }
 
 /**
- * True if the fault empties the pool of a service that is already down for all clients.
- * The other outage hides the empty pool from the clients, which does not make the pool a new fault.
+ * True if the cause is an empty pool or a lost server, and the fault only empties a pool of services that are down for all
+ * clients. The other outage hides the empty pool from the clients, which does not make the pool a new fault. An impact with a
+ * `part` only concerns some websites or pools, so its service is not down.
  */
 function isBehindOutage(fault: Fault, all: readonly Fault[]): boolean {
   const { cause } = fault
@@ -186,7 +199,7 @@ function mayWait(fault: Fault, cluster: Cluster, notified: AlarmLevels): boolean
   }
   return (
     !problemsOf(fault).some(emptiesPool) &&
-    listKeyedProblems(fault).every(fault => isNewLoss(fault) || isNewPause(fault, cluster, notified))
+    listKeyedProblems(fault).every(problem => isNewLoss(problem) || isNewPause(problem, cluster, notified))
   )
 }
 
@@ -206,8 +219,9 @@ function isNewPause(problem: Problem, cluster: Cluster, notified: AlarmLevels): 
 const ofFailoverRisk = '\tweakness '
 
 /**
- * Lists the alarms for failover risks. An open alarm (a key in `notified`) does not end while a fault may hide the risk:
- * each fault would cause two more notifications.
+ * Lists the alarms for failover risks. An open alarm (a key in `notified`) does not end while a fault may hide the
+ * risk: each fault would cause two more notifications. `undecided` has the keys of the risks that this run can neither
+ * show nor rule out, or `all`.
  */
 function listFailoverRisks({ outlook, cluster }: Summary, notified: AlarmLevels): [Cause, AlarmLevels][] {
   const command = writeCommandLine('what-if', cluster.naming)
@@ -229,14 +243,14 @@ function listFailoverRisks({ outlook, cluster }: Summary, notified: AlarmLevels)
       ? key.startsWith(ofFailoverRisk)
       : undecided.some(each => ofFailoverRisk + each === key)
   const kept = [...notified.keys()].filter(key => isUndecided(key) && !found.some(([, own]) => own.has(key)))
-  const unknown: Cause = {
+  const undecidedCause: Cause = {
     rule: 'cannot-predict',
     state: 'WARNING',
     about: {},
     text: 'there was a failover risk, and the check cannot tell yet whether it has ended',
     actions: [inspect('See each failure on the monitoring host', command)],
   }
-  return [...found, [unknown, toLevels(kept, 'WARNING')]]
+  return [...found, [undecidedCause, toLevels(kept, 'WARNING')]]
 }
 
 /** True if a failover risk should alarm. A new risk waits while somebody works on a director that takes part in it. */
@@ -244,7 +258,10 @@ function isDue(key: string, outlook: FailoverRisks | undefined, notified: AlarmL
   return !outlook?.waiting?.has(key) || notified.has(ofFailoverRisk + key)
 }
 
-/** Returns the alarm key of a lost server. An open alarm about its weight continues if the server is drained. */
+/**
+ * Returns the alarm key of a lost server: that of its absence, whichever check notices it.
+ * An open alarm under the rule itself keeps its key, as one about the weight of a server that is then drained.
+ */
 function keyOfLoss(server: string, { host, rule }: Problem, notified: AlarmLevels): string {
   const ofRule: string = `${host}\t${rule} ${server}`
   return notified.has(ofRule) ? ofRule : keyOfAbsence(server)
@@ -266,6 +283,9 @@ function listKeyedProblems({ alike, consequences, absorbed = [] }: Fault): Probl
   return [...alike, ...problems, ...absorbed.flatMap(listKeyedProblems)]
 }
 
+/**
+ * True if no program listens for a service of a director. `values.reason` is the rule behind a finding that summarizes others.
+ */
 function isDeadOnDirector({ rule, place, values }: Problem): boolean {
   return hasTrait(values.reason ?? rule, 'no socket') && place === 'director'
 }
@@ -273,8 +293,8 @@ function isDeadOnDirector({ rule, place, values }: Problem): boolean {
 const maxWebsites: number = 20
 
 /**
- * Returns the keys that identify a problem as long as it lasts: its host, its kind and its service.
- * A new key sends a notification.
+ * Returns the keys that identify a problem as long as it lasts: its host, its kind, and each of its websites, services or
+ * servers. A new key sends a notification. All rules about a failing tracker are one kind, so a failover changes no key.
  */
 function listFaultKeys(problem: Problem, notified: AlarmLevels): string[] {
   const { rule, host, place, shows, servers, services = new Set() } = problem
@@ -303,6 +323,7 @@ function hostOfFault(key: string): string {
 function findOriginalProblem(problem: Problem, { problems }: Cluster, notified: AlarmLevels): Problem {
   if (problem.rule !== 'config-not-loaded' || listFaultKeys(problem, notified).some(key => notified.has(key)))
     return problem
+  // A mistake that a comparison of two directors has found belongs to its `host` and to its `peer`.
   const isNotifiedMistake = (each: Problem): boolean =>
     [each.host, each.peer].includes(problem.host) &&
     isMistakeInFile(each.check, each.rule) &&

@@ -1,4 +1,7 @@
-/** Summarizes the state of clients and of redundancy, each in words that are short enough for a wall screen. */
+/**
+ * Summarizes the state of clients and of redundancy, each in words that are short enough for a wall screen.
+ * `.or(x)` reads an observed value, and gives x if it is unknown.
+ */
 
 import { hasServer } from '@lvs/balancers/pools'
 import { joinAbout } from '@lvs/host/findings'
@@ -42,6 +45,7 @@ export interface Verdicts {
   readonly causes: readonly Cause[]
 }
 
+/** The title of an OK verdict on clients, by how much the evidence proves. `own requests` are the test requests. */
 const titles: Readonly<Record<HealthClaim['strength'], string>> = {
   'not tested': 'Clients are not tested',
   connections: 'Connections are accepted',
@@ -66,7 +70,7 @@ function judgeClients(answer: AlarmReport, summary: Summary): Verdict {
   const { cluster } = summary
   const { alarms } = answer
   const state = answer.stateOf(answer.levels)
-  const asked = listTestedServices(cluster)
+  const tested = listTestedServices(cluster)
   const text = answer.describeWho(alarms)[0].text
   if (state === 'OK') {
     const untested = listUnproven(cluster)
@@ -79,14 +83,18 @@ function judgeClients(answer: AlarmReport, summary: Summary): Verdict {
     const reason = alarms.has(undefined) ? explainCause(undefined, summary).reason[0] : text
     return { state, isQualified: false, title: 'Clients: unknown', text: reason }
   }
-  return { state, isQualified: false, title: nameImpact(listImpacts(alarms), asked), text }
+  return { state, isQualified: false, title: nameImpact(listImpacts(alarms), tested), text }
 }
 
-function nameImpact(impacts: readonly ClientImpact[], asked: readonly ClientImpact['target'][]): string {
+/**
+ * Returns the title for affected clients. `tested` are the services that got a test request. An impact has a `part` if only some
+ * websites or pools fail. One that was measured in client traffic only shows a share of failures, so nothing is "down".
+ */
+function nameImpact(impacts: readonly ClientImpact[], tested: readonly ClientImpact['target'][]): string {
   const { websites = [], pools = [] } = joinAbout(impacts.map(({ part }) => part))
-  const down: number = websites.length || pools.length
-  if (impacts.every(({ part, problem }) => part !== undefined && !isMeasured(problem)) && down > 0)
-    return down === 1 ? 'A website is down' : 'Websites are down'
+  const downCount: number = websites.length || pools.length
+  if (impacts.every(({ part, problem }) => part !== undefined && !isMeasured(problem)) && downCount > 0)
+    return downCount === 1 ? 'A website is down' : 'Websites are down'
   // An impact is seen if a request through the VIP has shown it. Otherwise a check only expects it.
   const seen = impacts.filter(({ isSeen }) => isSeen)
   if (seen.length === 0) return 'Clients are at risk'
@@ -94,9 +102,14 @@ function nameImpact(impacts: readonly ClientImpact[], asked: readonly ClientImpa
   const lost = new Set(
     seen.flatMap(({ problem, target }) => (problem.clients === 'all fail' ? [target] : [])),
   )
-  return asked.every(target => lost.has(target)) ? 'Clients are not served' : 'Some requests fail'
+  return tested.every(target => lost.has(target)) ? 'Clients are not served' : 'Some requests fail'
 }
 
+/**
+ * Returns the verdict on redundancy: the first case that applies, from unknown over reduced to ready. Each OK verdict is
+ * qualified, except the last one. `outlook` has the simulated failures: what they could not predict (`unseen`), and whether
+ * somebody works on a director (`isChanging`). It is undefined if nothing was simulated.
+ */
 function judgeRedundancy(
   answer: AlarmReport,
   clients: Verdict,
@@ -112,44 +125,48 @@ function judgeRedundancy(
     title,
     text,
   })
-  const faults = count(summary.causes.length, 'fault')
+  const faultCount = count(summary.causes.length, 'fault')
   if (state === 'UNKNOWN') return makeVerdict('Redundancy: unknown', 'A part of the cluster was not checked')
   if (isOneHost || directors.length === 0)
     return state === 'OK'
       ? makeVerdict('Redundancy is not tested', 'This run has not seen all directors')
-      : makeVerdict('Redundancy is reduced', `This run has found ${faults}`)
+      : makeVerdict('Redundancy is reduced', `This run has found ${faultCount}`)
   const standbys = listStandbys(cluster)
+  // In an active-active cluster, each standby has VIPs of its own.
   const areActive: boolean =
     standbys.length > 1 && standbys.every(name => cluster.findDirector(name)?.isActive)
-  const standing: string = areActive
+  const standbyText: string = areActive
     ? `${joinWords(standbys, 3)} back each other up`
     : `${withVerb(standbys, 'stands', 'stand', 3)} by`
-  const isPair = directors.length > 1
+  const hasSeveral = directors.length > 1
   const noStandby: Verdict = makeVerdict('No redundancy', 'No other director is ready to take over')
   if (state !== 'OK') {
     if (summary.causes.length === 0) return makeVerdict('Failover is not safe', 'Nothing is broken yet')
-    if (standbys.length === 0 && isPair) return noStandby
-    const text = isPair ? `${standing}, but the cluster has ${faults}` : `The cluster has ${faults}`
+    if (standbys.length === 0 && hasSeveral) return noStandby
+    const text = hasSeveral
+      ? `${standbyText}, but the cluster has ${faultCount}`
+      : `The cluster has ${faultCount}`
     return makeVerdict('Redundancy is reduced', text)
   }
-  if (!isPair) return makeVerdict('No standby', `${directors[0]?.name} is the only known director`)
+  if (!hasSeveral) return makeVerdict('No standby', `${directors[0]?.name} is the only known director`)
   if (planned.length > 0) return makeVerdict('In maintenance', answer.allClear)
   if (standbys.length === 0) return noStandby
   if (clients.state !== 'OK')
     return makeVerdict(
       'Standby is running',
-      `${standing}. Nothing else is broken${mentionUnchecked(cluster, outlook?.unseen)}`,
+      `${standbyText}. Nothing else is broken${mentionUnchecked(cluster, outlook?.unseen)}`,
     )
   if (listUntestedStandbys(cluster).length > 0 || outlook?.unseen.length)
     return makeVerdict('Redundancy is not tested', answer.allClear)
   if ((outlook === undefined || outlook.isChanging) && hasConfiguration(cluster))
     return makeVerdict('Redundancy is not tested', `${answer.allClear}, but a director is changing`)
-  const harmful = sumBy(forecasts, forecast => (forecast.state === 'CRITICAL' ? forecast.failures : 0))
+  // No failover risk alarms, but a failure may still affect clients, such as that of the only real server.
+  const harmfulCount = sumBy(forecasts, forecast => (forecast.state === 'CRITICAL' ? forecast.failures : 0))
   const rest =
-    harmful === 0
+    harmfulCount === 0
       ? answer.allClear
-      : `${answer.allClear}, but ${count(harmful, 'single failure')} would affect clients`
-  return makeVerdict('Standby is ready', `${standing}. ${rest}`, false)
+      : `${answer.allClear}, but ${count(harmfulCount, 'single failure')} would affect clients`
+  return makeVerdict('Standby is ready', `${standbyText}. ${rest}`, false)
 }
 
 /** Lists the directors that are BACKUP of an instance, and that would serve what the MASTER serves. */
@@ -162,6 +179,7 @@ function listStandbys({ directors, problems, services }: Cluster): string[] {
         problem.host === name &&
         (hasTrait(problem.rule, 'cannot take over') || lacksPool(problem) || problem.values.isHarmful),
     )
+    // The standby fails the test request at its own address (`direct`), or lacks a website that the MASTER serves.
     const fails = services.some(
       service =>
         (service.direct.length > 0 && !service.answersOn(name).or(true) && !failsAlike(service, name)) ||
@@ -173,7 +191,10 @@ function listStandbys({ directors, problems, services }: Cluster): string[] {
   })
 }
 
-/** True if the request fails on the MASTER too, because it lacks the same pool as the standby. */
+/**
+ * True if the request through the VIP fails too, and the standby has a pool without a server, which the
+ * MASTER then lacks as well.
+ */
 function failsAlike({ answers, branches }: Service, standby: string): boolean {
   const hasEmptyPool = ({ pools }: ServiceBranch): boolean => pools.some(pool => hasServer(pool) === 'no')
   return !answers.or(true) && branches.some(branch => branch.director === standby && hasEmptyPool(branch))

@@ -85,7 +85,10 @@ export function listTexts(lines: readonly OutputLine[]): string[] {
   return lines.map(({ text }) => text)
 }
 
-/** Keeps the most important lines, each text once and in the given order. */
+/**
+ * Keeps the most important lines, each text once and in the given order. It drops each `detail`. The best line by `priorities` is
+ * chosen first, then the lines with `isForStep`, then the others by `priorities`, and then any that are left.
+ */
 export function fitLines(lines: readonly OutputLine[], maxLines: number): OutputLine[] {
   const candidates: OutputLine[] = lines.filter(({ kind }) => kind !== 'detail')
   const distinct: OutputLine[] = groupAlike(candidates, ({ text }) => text).map(([first]) => first)

@@ -1,7 +1,9 @@
 /**
  * Writes the sentence about the cause of a fault, and the evidence that follows it in an alarm. `alike` is the cause on each host
  * that has it. In `values`, `symptom` is the failure in a few words, `comparison` says how the other directors respond, and
- * `namesCause` means that the server has explained the failure itself.
+ * `namesCause` means that the server has explained the failure itself. `shows` is the component that a problem shows to fail,
+ * such as `tracker`, `pool` or `member` (a server that keepalived has removed). A problem with the place `service` or `VIP` was
+ * seen through the VIP, which is its `host`. `hurtsUsers`: clients are affected.
  */
 
 import { listServing } from '@lvs/balancers/pools'
@@ -32,22 +34,27 @@ function describeBriefly(
   if (cause.rule === 'keepalived-not-running')
     return `keepalived on ${hosts} ${describeEnd(alike)}${describeStoppingScript(cause)}`
   if (cause.shows !== 'tracker' || cause.trackers === undefined) return undefined
+  // `program` is the process that the tracked script looks for. `holder` says who has the VIP after its failure.
   if (program !== undefined && alike.every(({ values }) => values.program === program)) {
     const isStuck = alike.length === 1 && holder === 'this host' && stay?.reason === undefined
     const stays = isStuck ? ', but no other director has taken over' : ''
     const error = consequences.find(({ values }) => values.unit && values.error)?.values.error
     return `${program} is not running on ${hosts}${stays}${error ? `. Its last error: ${error}` : ''}`
   }
-  // The rules of a failing tracker differ in who has the VIP afterwards. If the hosts differ in that, only name the script.
-  const isAlike: boolean = alike.every(({ rule }) => rule === cause.rule) && stay?.reason === undefined
-  return isAlike ? undefined : describeScripts(cause, hosts)
+  // The rules of a failing tracker differ in who has the VIP afterwards. Only name the script if the hosts differ in that,
+  // or if a later sentence explains why the VIP stays.
+  const isOneRule: boolean = alike.every(({ rule }) => rule === cause.rule) && stay?.reason === undefined
+  return isOneRule ? undefined : describeScripts(cause, hosts)
 }
 
 function describeScripts({ trackers = new Set() }: Problem, hosts: string): string {
   return `the tracked ${plural(trackers.size, 'script', 'scripts')} ${withVerb([...trackers], 'fails', 'fail', 3)} on ${hosts}`
 }
 
-/** Returns a wording that begins with the cause, for the checks that name it at the end of a long sentence. */
+/**
+ * Returns a wording that begins with the cause, for the checks that name it at the end of a long sentence: a failing tracker, a
+ * stopped `unit`, unusable backends (`summary` says why), or failed health checks (`failure`) that empty a pool without a quorum.
+ */
 function describeTersely({ cause, alike }: Fault): string | undefined {
   const { shows, servers = [], values } = cause
   const { summary, unit, error, role, failure, httpStatus } = values
@@ -74,6 +81,7 @@ function describeStoppingScript({ values: { stopper, ending } }: Problem): strin
   return ending === 'stopped' ? `, perhaps by ${script}` : `, and ${script} may have stopped it`
 }
 
+/** Says how keepalived has ended, if `ending` is the same on all hosts: `stopped` in an orderly way, or `unclean`. */
 function describeEnd(alike: readonly Problem[]): string {
   const isEach = (ending: string) => alike.every(({ values }) => values.ending === ending)
   const seconds = alike.length === 1 ? alike[0]?.values.seconds : undefined
@@ -82,7 +90,11 @@ function describeEnd(alike: readonly Problem[]): string {
   return isEach('unclean') ? 'was killed or has crashed' : 'is not running'
 }
 
-/** Describes the cause of a fault, after the sentence about what clients get. The second wording, if any, may be shorter. */
+/**
+ * Describes the cause of a fault, after the sentence about what clients get. The second wording, if any, may be shorter.
+ * The special wordings come first: for client traffic, a doubted cause, a mere symptom, and a frequent cause.
+ * Otherwise it uses the sentence of the check. Its length `short` omits what clients would get, and `terse` also addresses.
+ */
 export function describeCause(
   fault: Fault,
   cluster: Cluster,
@@ -101,13 +113,17 @@ export function describeCause(
   const terse: string | undefined = describeTersely(fault)
   if (terse === undefined) return [whole, describeAlike(fault, cluster, 'terse')]
   const [first = '', ...later] = splitSentences(describeProblem(cause, cluster, length))
+  // The terse wording lacks why the health checks fail. The sentence of the check has that after its first colon.
   const reason: string[] = cause.values.failure
     ? [`The reason: ${first.slice(first.indexOf(': ') + 1).trimStart()}`]
     : []
   return [whole, [terse, ...reason, ...later].join('. ')]
 }
 
-/** Describes a fault that only shows in the connections to a service. */
+/**
+ * Describes a fault that only shows in the connections to a service, by the best hint there is: the `servers` that fail a direct
+ * request too, the comparison of the directors, or the reason that the server or its certificate gives.
+ */
 function describeSymptom({ cause, alike }: Fault, { findVip }: Cluster): string {
   const { host, values } = cause
   const servers = uniq(alike.flatMap(problem => [...(problem.servers ?? [])]))
@@ -115,24 +131,27 @@ function describeSymptom({ cause, alike }: Fault, { findVip }: Cluster): string 
     return `${withVerb(servers, 'is', 'are', 3)} also slow without the director`
   if (servers.length > 0)
     return `${withVerb(servers, 'fails', 'fail', 3)} a direct request too: ${values.symptom}`
-  const holding: string = joinWords(findVip(host).holders, 3)
+  const vipOwners: string = joinWords(findVip(host).holders, 3)
   if (values.comparison !== undefined) {
     const [service] = cause.services ?? []
     const [only, other] =
       service?.branches
-        .find(({ director }) => director === holding)
+        .find(({ director }) => director === vipOwners)
         ?.pools.flatMap(pool => listServing(pool)) ?? []
     // A proxy may only pass on the error of a server. That server is only known if there is no other.
     const where: string =
-      values.namesCause && only && !other ? `${only.name} fails` : `the test request fails via ${holding}`
+      values.namesCause && only && !other ? `${only.name} fails` : `the test request fails via ${vipOwners}`
     return `${where}: ${values.symptom}. ${values.comparison}`
   }
   if (values.namesCause || hasTrait(values.reason, 'certificate')) return `${values.symptom}`
-  const where = holding === '' ? 'The' : `The VIP is on ${holding}, but the`
+  const where = vipOwners === '' ? 'The' : `The VIP is on ${vipOwners}, but the`
   return `${where} cause is unknown${cause.clients === 'slow' ? '' : ` (${values.symptom})`}`
 }
 
-/** Describes the cause, and names the other hosts or services that have it too. */
+/**
+ * Describes the cause, and names the other hosts or services that have it too.
+ * Each director runs check_vip_conflict, so several of its problems need not be more VIPs.
+ */
 function describeAlike({ cause, alike }: Fault, cluster: Cluster, length: SentenceLength): string {
   const hosts = hostsOf(alike)
   const text = describeProblem(cause, cluster, length)
@@ -142,17 +161,23 @@ function describeAlike({ cause, alike }: Fault, cluster: Cluster, length: Senten
     return others === 0 ? text : `${text}. The same for ${count(others, `more ${cause.place}`)}`
   }
   if (hosts.length === 1) return text
-  const all = { ...cause, host: joinWords(hosts, 3) }
+  const onAllHosts = { ...cause, host: joinWords(hosts, 3) }
   const factsOf = ({ about, values }: Problem) => JSON.stringify([about, { ...values, seconds: 0 }])
-  const isSame = alike.every(problem => factsOf(problem) === factsOf(cause))
-  const isOfAll: boolean =
+  const hasSameFacts = alike.every(problem => factsOf(problem) === factsOf(cause))
+  const isOfSameBackends: boolean =
     hasTrait(cause.rule, 'of backend') && alike.every(({ values }) => values.cause === cause.values.cause)
-  if (cause.shows === 'agent' || isOfAll || (isSame && !namesHost(cause, cluster)))
-    return describeProblem(all, cluster, length)
+  // One sentence names all hosts if it is true for each: for silent agents, for backends that fail for the same reason, and for
+  // equal facts (apart from their age) in a sentence that only gets its hosts as a prefix.
+  if (cause.shows === 'agent' || isOfSameBackends || (hasSameFacts && !namesHost(cause, cluster)))
+    return describeProblem(onAllHosts, cluster, length)
   return `${text}. The same on ${joinWords(hosts.slice(1), 3)}`
 }
 
-/** Describes what the connections have shown if they are the only evidence, and whether the cause is unknown. */
+/**
+ * Describes what the connections have shown if they are the only evidence, and whether the cause is unknown.
+ * A doubted cause (`isDoubted`) with a certain fix (`hasOwnFix`) gets nothing. `change` and `numbers` are ready sentences about
+ * client traffic: the change with which the clients have stopped coming, and the counts of each server.
+ */
 export function describeEvidence(fault: Fault, cluster: Cluster, { certainty }: RootCause): string[] {
   const { values, servers, services: [service] = [] } = fault.cause
   if (fault.cause.isDoubted && fault.cause.hasOwnFix) return []
@@ -193,6 +218,7 @@ export function describeFullDisks(fault: Fault, cluster: Cluster): string[] {
       ...cluster.findVip(service.vip).holders,
     ]),
   )
+  // If the fault names no server, each real server and each VIP owner of its services is a suspect.
   const suspects = new Set([cause.host, ...(named.length > 0 ? named : behind)])
   return [...cluster.realServers, ...cluster.directors]
     .flatMap(({ name, fullDisks = [] }) =>
@@ -201,7 +227,7 @@ export function describeFullDisks(fault: Fault, cluster: Cluster): string[] {
     .slice(0, 2)
 }
 
-/** True if the cause is only a failed test request that affects clients. */
+/** True if the cause is only a failed test request that affects clients. A response from a wrong address is a cause in itself. */
 function isSymptom({ cause, hurting: affecting }: Fault): boolean {
   return (
     cause.place === 'service' &&
@@ -211,7 +237,10 @@ function isSymptom({ cause, hurting: affecting }: Fault): boolean {
   )
 }
 
-/** If the fault leaves a VIP without a MASTER, says since when, and what happened last on each director. */
+/**
+ * If the fault leaves a VIP without a MASTER, says since when, and what happened last on each director. `idle` is what the log of
+ * a director shows: for how many `seconds` it has not been MASTER, and the `last` event that stopped it.
+ */
 export function describeMissingMaster(fault: Fault, cluster: Cluster): string[] {
   const vip = problemsOf(fault)
     .flatMap(({ shows, vips = [] }) => (shows === 'holder' ? [...vips] : []))

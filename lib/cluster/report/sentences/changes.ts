@@ -1,6 +1,7 @@
 /**
- * Describes the changed and differing settings that an alarm lists, and the steps for them.
- * An `Inquiry` has these for one fault, and `good` is the last snapshot without that fault.
+ * Describes the changed and differing settings that an alarm lists, and the steps for them. An `Inquiry` has these for one fault,
+ * and `good` is the last snapshot without that fault. `found` says what a setting is: `changed`, edited but `not loaded`, or one
+ * that `differs` from that of the working host `other`.
  */
 
 import { findNamed } from '@lvs/host/data'
@@ -42,13 +43,16 @@ export function describeSettings({ changes, differences }: Inquiry, cluster: Clu
   ]
 }
 
-/** Says that no setting has changed on the path of a fault without a known cause, so that the reader searches elsewhere. */
+/**
+ * Says that no setting has changed on the path of a fault without a known cause, so that the reader searches elsewhere.
+ * `unchanged` are the hosts of that path. It names the sections whose recorded changes do not reach back far enough.
+ */
 export function describeUnchanged({ good, unchanged }: Inquiry, { settings, ended }: Cluster): string[] {
   if (good === undefined || unchanged.length === 0) return []
-  const missing = new Set(
+  const uncompared = new Set(
     unchanged.flatMap(host => settings.listUncovered(host, good.time).map(({ name }) => formatSection(name))),
   )
-  const gaps: string = missing.size === 0 ? '' : ` (not compared: ${joinWords([...missing], 3)})`
+  const gaps: string = uncompared.size === 0 ? '' : ` (not compared: ${joinWords([...uncompared], 3)})`
   return [`no setting has changed on ${joinWords(unchanged, 3)} since ${formatTime(good.time, ended)}${gaps}`]
 }
 
@@ -74,6 +78,7 @@ export function describeDoubt({ doubt }: Inquiry, finding: string): string[] {
  */
 function writeDiff(since: number, { naming, ended }: Cluster): string {
   const moment: string = writeMoment(since - 1)
+  // A moment is `2026-12-29T03:12:10`. It ends with Z if the local time is ambiguous, and must then stay whole.
   const isRecent: boolean = ended - since < 3_600_000 && !moment.endsWith('Z')
   return writeCommandLine('diff', [...naming, '--since', isRecent ? moment.slice(11, 16) : moment])
 }
@@ -117,7 +122,10 @@ export function adviseOnMore({ good, omitted }: Inquiry, cluster: Cluster): Next
 const recentMinutes: number = 15
 const maxRecent: number = 3
 
-/** Lists the recent changes of settings. Whoever runs the check by hand may know of a fault that no check sees. */
+/**
+ * Lists the recent changes of settings, without listening ports and restarts (the setting `start`).
+ * Whoever runs the check by hand may know of a fault that no check sees.
+ */
 export function describeRecent(cluster: Cluster): string[] {
   const { settings, ended, naming } = cluster
   const changes = listChanges(settings.listHosts(), ended - recentMinutes * 60_000, cluster)

@@ -1,4 +1,7 @@
-/** Writes the sentences that say how clients are affected, or on what evidence they count as served. */
+/**
+ * Writes the sentences that say how clients are affected, or on what evidence they count as served.
+ * The `target` of an impact is a service or a VIP. `clients` of its problem is `all fail`, `some fail` or `slow`.
+ */
 
 import { groupAlike, type NonEmpty, orderBy } from '@lvs/host/data'
 import { joinAbout, type Trait } from '@lvs/host/findings'
@@ -38,9 +41,12 @@ export function describeImpacts(impacts: readonly ClientImpact[]): ClientSentenc
       each => !each.isSeen,
     ),
   )
+  // Impacts with the same words share a sentence.
+  // So do the total outages of one shared cause, which have the same `allWebsites` object.
   const identify = (impact: ClientImpact) =>
     isTotalAndShared(impact) ? impact.allWebsites : `${describeEffect(impact)} ${impact.part === undefined}`
   return groupAlike(ranked, identify).map(impacts => {
+    // If only whole services fail, all in the same way, a shared cause needs no special sentence.
     const isPlain: boolean = impacts.every(
       impact => !impact.part && describeEffect(impact) === describeEffect(impacts[0]),
     )
@@ -51,6 +57,7 @@ export function describeImpacts(impacts: readonly ClientImpact[]): ClientSentenc
     const { state, problem } = impacts[0]
     if (isMeasured(problem)) return { state, text: effect }
     if (websites.length > 0) {
+      // The brief form prefers a real name to a wildcard.
       const first: string | undefined = websites.find(website => !website.includes('*')) ?? websites[0]
       const brief = websites.length > 1 ? `${effect} ${first} and ${websites.length - 1} more` : undefined
       return { state, text: `${effect} ${joinWords(websites, 2)}`, brief }
@@ -100,20 +107,22 @@ function describeSharedImpacts(impacts: NonEmpty<ClientImpact>): ClientSentence 
   const targets: ClientTarget[] = uniq(
     impacts.flatMap(({ part, target }) => (part || covered.has(target) ? [] : target)),
   )
+  // `shop.example.com/api` needs no mention if `shop.example.com` fails too.
   const isPathOfOther = (name: string): boolean =>
     name.includes('/') && names.has(name.split('/', 1)[0] ?? '')
   const parts: string[] = [...names].filter(name => !isPathOfOther(name))
   const counted: string = `${isAll && parts.length > 2 ? 'all ' : ''}${count(parts.length, allWebsites.size > 0 ? 'website' : 'pool')}`
-  const named: string[] = parts.length <= 2 ? parts : [isAll ? counted : joinWords(parts, 2)]
-  const plain: ClientImpact | undefined = impacts.find(({ problem }) => !isMeasured(problem))
+  const partTexts: string[] = parts.length <= 2 ? parts : [isAll ? counted : joinWords(parts, 2)]
+  // A measured impact is a whole sentence, so its words cannot stand before a list. Mixed effects on websites get general words.
+  const unmeasured: ClientImpact | undefined = impacts.find(({ problem }) => !isMeasured(problem))
   const isUniform: boolean = new Set(impacts.map(describeEffect)).size === 1
   const effect: string =
-    (parts.length === 0 || isUniform) && plain ? describeEffect(plain) : 'Clients get errors from'
+    (parts.length === 0 || isUniform) && unmeasured ? describeEffect(unmeasured) : 'Clients get errors from'
   const write = (ofParts: readonly string[], ofTargets: () => string): string =>
     `${effect} ${joinWords([...(parts.length > 0 ? ofParts : []), ...(targets.length > 0 ? [ofTargets()] : [])])}`
   return {
     state,
-    text: write(named, () => listTargets(targets)),
+    text: write(partTexts, () => listTargets(targets)),
     brief: write(parts.length > 1 ? [counted] : parts, () => count(targets.length, nounOf(targets))),
   }
 }
@@ -123,40 +132,47 @@ export function isMeasured({ rule, place }: Problem): boolean {
   return place === 'service' && hasTrait(rule, 'of traffic')
 }
 
-/** Returns the words before the name of a service, such as `Clients get errors from`. A measured impact is a whole sentence. */
+/**
+ * Returns the words before the name of a service, such as `Clients get errors from`. A measured impact is a whole sentence.
+ * If other evidence contradicts a failed request or ping (`isDoubted`), the words claim nothing about clients.
+ * Next come the words that the rule declares (`effects`). An impact that is not seen says "may", unless a pool is empty.
+ * For a seen one, the rule of most failed connections (`values.reason`) decides.
+ */
 function describeEffect({ problem, isSeen, part }: ClientImpact): string {
   const { rule, check, clients, values, state } = problem
   if (isMeasured(problem)) return formatPhrase(problem.text)
   if (problem.isDoubted && (isSeen || problem.shows === 'VIP')) return 'The test request fails for'
-  const own: string | undefined = findRule(check, rule)?.effects?.[clients]
-  if (own !== undefined) return own
+  const wordsOfRule: string | undefined = findRule(check, rule)?.effects?.[clients]
+  if (wordsOfRule !== undefined) return wordsOfRule
   if (part !== undefined && !isSeen && emptiesPool(problem))
     return state === 'WARNING' ? 'Some clients may get no answer from' : 'Clients get errors from'
   if (clients === 'slow') return isSeen ? 'Clients wait too long for' : 'Clients may wait too long for'
   const who = clients === 'some fail' ? 'Some clients' : 'Clients'
   if (!isSeen) return `${who} may get no answer from`
-  const is = (trait: Trait) => hasTrait(values.reason, trait)
-  if (is('certificate')) return `${who} reject the certificate of`
-  if (is('error answer')) return `${who} get errors from`
-  return `${who} get ${is('no connection') || is('no answer') ? 'no answer' : 'wrong answers'} from`
+  const hasReason = (trait: Trait) => hasTrait(values.reason, trait)
+  if (hasReason('certificate')) return `${who} reject the certificate of`
+  if (hasReason('error answer')) return `${who} get errors from`
+  return `${who} get ${hasReason('no connection') || hasReason('no answer') ? 'no answer' : 'wrong answers'} from`
 }
 
 /**
- * Describes a cluster whose clients are not affected, and claims only what was checked.
- * `isSurprising` adds the word "still", for a sentence that follows the word CRITICAL.
+ * Describes a cluster whose clients are not affected, and claims only what was checked. `isSurprising` adds the word
+ * "still", for a sentence that follows the word CRITICAL. `strength` is how much the evidence proves: nothing, that
+ * connections open, that test requests succeed (`own requests`), or that real clients are `served`. `inDowntime` are the
+ * websites or pools that are down on purpose.
  */
 export function describeServed(cluster: Cluster, isSurprising = false): string {
-  const brief: string | undefined = describePendingImpact(cluster)
-  if (brief !== undefined) return brief
+  const pendingImpact: string | undefined = describePendingImpact(cluster)
+  if (pendingImpact !== undefined) return pendingImpact
   const still: string = isSurprising ? 'still ' : ''
   const { strength, inDowntime } = findClaim(cluster)
   if (strength === 'not tested') return 'No check shows a problem for clients'
-  const active = listVipOwners(cluster)
+  const vipOwners = listVipOwners(cluster)
   if (strength === 'connections')
-    return active.length === 0
+    return vipOwners.length === 0
       ? `The VIPs ${still}accept connections`
-      : `${withVerb(active, `${still}accepts`, `${still}accept`, 3)} connections`
-  const directors: string = joinWords(active, 3)
+      : `${withVerb(vipOwners, `${still}accepts`, `${still}accept`, 3)} connections`
+  const directors: string = joinWords(vipOwners, 3)
   const down: string = joinWords(inDowntime, 2)
   return strength === 'served'
     ? `Clients are ${still}served${directors && ` by ${directors}`}${down && `, except those of ${down}`}`
@@ -171,13 +187,20 @@ export function claimsOwnRequests(cluster: Cluster): boolean {
   return describePendingImpact(cluster) === undefined && findClaim(cluster).strength === 'own requests'
 }
 
-/** Describes an impact on clients that has not lasted long enough to notify. */
+/**
+ * Describes an impact on clients that has not lasted long enough to notify (`brief`).
+ * One of a service comes before one of a host.
+ */
 export function describePendingImpact({ brief = [] }: Cluster): string | undefined {
   const [first] = brief.toSorted(orderBy(each => each.place !== 'service'))
   return first && `${beginSentence(formatPhrase(first.text))}, but that only notifies if it lasts`
 }
 
-/** Describes the results of the test requests, which are the evidence for `describeServed`. */
+/**
+ * Describes the results of the test requests, which are the evidence for `describeServed`.
+ * `test` is `asked`, `none` or `unconfirmed`. It omits the failing entries of the IPVS table that nobody uses (`isLeftOver`).
+ * A failure in the downtime of a website is excused.
+ */
 export function describeTestResults({ services: all, problems }: Cluster): string {
   const services: Service[] = all.filter(service => !isLeftOver(service))
   if (services.length === 0) return 'The site file names no service, so only the VIPs are checked'

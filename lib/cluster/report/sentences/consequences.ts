@@ -25,7 +25,10 @@ interface ConsequenceKind {
   readonly say: (problems: NonEmpty<Problem>, cluster: Cluster) => string
 }
 
-/** The kinds of consequences that belong in the sentence about the cause. The most important ones come first. */
+/**
+ * The kinds of consequences that belong in the sentence about the cause. The most important ones come first.
+ * `breaks` lists the components that fail because of a problem. With `VIP` among them, clients cannot reach the VIP.
+ */
 const headlines: readonly ConsequenceKind[] = [
   {
     is: ({ shows, breaks }) => shows === 'sole owner' && breaks?.includes('VIP') === true,
@@ -50,7 +53,7 @@ const headlines: readonly ConsequenceKind[] = [
       `${sayOf(listServers(all), 'answers', 'answer')} clients of ${listServices(all)} from a wrong address`,
   },
   {
-    // A dead real server to which IPVS still sends clients.
+    // A dead real server to which IPVS still sends clients. `direct` says how a direct connection to it has failed.
     is: ({ values }) => values.direct !== undefined,
     say: all => sayOf(listServers(all), 'does not answer its clients', 'do not answer their clients'),
   },
@@ -82,6 +85,10 @@ const headlines: readonly ConsequenceKind[] = [
   },
 ]
 
+/**
+ * All kinds. `program`: a server fails at its own address. `entry`, `table`: IPVS lacks virtual servers. `answers`: a director
+ * forwards clients that get no response. `agent`: NRPE or ssh is silent.
+ */
 const kinds: readonly ConsequenceKind[] = [
   ...headlines,
   {
@@ -99,7 +106,10 @@ const kinds: readonly ConsequenceKind[] = [
   { is: ({ shows }) => shows === 'agent', say: all => `the checks on ${listHosts(all)} have no results` },
 ]
 
-/** Folds the consequences of a cause into a few phrases. */
+/**
+ * Folds the consequences of a cause into a few phrases, in the order of `kinds`.
+ * Problems without a kind come last, by their rule.
+ */
 export function summarizeConsequences(problems: readonly Problem[], cluster: Cluster): ConsequenceSummary[] {
   const findKind = (problem: Problem) => kinds.find(({ is }) => is(problem))
   const rankOf = ({ kind }: { kind?: ConsequenceKind }) =>
@@ -114,6 +124,7 @@ export function summarizeConsequences(problems: readonly Problem[], cluster: Clu
     }))
 }
 
+/** Returns the first sentence of a problem, without what clients would get. */
 function describeBriefly(problem: Problem, cluster: Cluster): string {
   return shorten(splitSentences(describeProblem(problem, cluster, 'short'))[0] ?? '', 100)
 }

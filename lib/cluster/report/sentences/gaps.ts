@@ -14,7 +14,7 @@ import { listProxyTrees } from '#model/trees.ts'
 import { listAllHosts } from '#wire/all-hosts.ts'
 import type { ConfigurationOrigin } from '#wire/snapshot.ts'
 
-/** Lists the gaps of a run: each subject once, with its hosts. */
+/** Lists the gaps of a run: each subject once, with its hosts. A gap is a source that a check has not read or understood. */
 function listUnchecked(cluster: Cluster): Gap[] {
   const { gaps, isOneHost, services } = cluster
   const ofChecks: Gap[] = groupAlike(gaps, ({ subject }) => subject).map(same => {
@@ -28,7 +28,10 @@ function listUnchecked(cluster: Cluster): Gap[] {
   ]
 }
 
-/** Returns the suffix of an OK sentence that names the gaps: ` (not checked: traffic control for r1)`. */
+/**
+ * Returns the suffix of an OK sentence that names the gaps: ` (not checked: traffic control for r1)`.
+ * `skipped` counts the real servers of a large cluster whose agents were not queried.
+ */
 export function mentionUnchecked(cluster: Cluster, more: readonly Gap[] = []): string {
   const agents =
     cluster.skipped === undefined ? [] : [`the agents of ${count(cluster.skipped, 'real server')}`]
@@ -39,7 +42,10 @@ export function describeGap({ subject, reason, actions }: Gap): string {
   return [`not checked: ${subject}: ${reason}`, formatHint(actions)].filter(Boolean).join('. ')
 }
 
-/** Describes what a run has not checked, one sentence for each gap. */
+/**
+ * Describes what a run has not checked, one sentence for each gap.
+ * A director whose configuration is unknown (from `nothing`) is left to `describeUnknownConfigurations`.
+ */
 export function describeUnchecked(cluster: Cluster): string[] {
   const { skipped, directors } = cluster
   return [
@@ -61,7 +67,7 @@ function dropRepeatedActions(gaps: readonly Gap[]): Gap[] {
   return gaps.map((gap, at) => (hints.indexOf(hints[at]) < at ? { ...gap, actions: [] } : gap))
 }
 
-/** Lists the logs and statistics that fail to show the present clients. */
+/** Lists the logs and statistics whose failure hides the requests of real clients. Hosts with the same failure share one gap. */
 export function listHiddenTraffic({ services, evidence }: Cluster): Gap[] {
   const failures = services
     .flatMap(({ key }) => evidence.ofService(key))
@@ -112,6 +118,7 @@ function describeUnprobedServices({ services, isOnlyConfiguration }: Cluster): s
 /**
  * Returns remarks about the directors whose present configuration the check has not seen. `from` is its source: the `director`,
  * an `earlier answer`, a `copy` on the monitoring host, or `nothing`. `strangers` are unknown unicast peers.
+ * `isAlone`: the director sends its adverts by multicast, and no other one is known.
  */
 export function describeOrigins(origins: readonly ConfigurationOrigin[]): string[] {
   const own = origins.flatMap(origin => describeOrigin(origin) ?? [])
@@ -126,6 +133,10 @@ export function describeUnknownConfigurations({ directors }: Cluster): string[] 
   return describeOrigins(directors.flatMap(({ origin }) => (origin?.from === 'nothing' ? origin : [])))
 }
 
+/**
+ * Returns the remark about one director, or undefined if it has just described the files that it uses.
+ * `loaded: 'no'`: keepalived has not loaded their last change. `age` is that of an earlier description, in seconds.
+ */
 function describeOrigin({
   host,
   from,

@@ -1,4 +1,8 @@
-/** Sentences about the services that the directors serve themselves. */
+/**
+ * Sentences about the services that the directors serve themselves.
+ * Such a service has no IPVS `scheduler`. `sockets` of a host has one entry for each, with `isHeld` if that host has the VIP.
+ * `answersOn(host)` says whether clients would get a response there, and `.or(x)` gives x if that is unknown.
+ */
 
 import { isUntested, type ServiceReadiness } from '@lvs/checks/facts'
 import { shortenKey } from '@lvs/host/addresses'
@@ -16,7 +20,10 @@ interface UntestedStandby {
   readonly socket: ServiceReadiness['socket']
 }
 
-/** True if a recorded failover proves that the proxy of the standby `to` serves clients after the loss of the VIP owner. */
+/**
+ * True if a recorded failover proves that the proxy of the standby `to` serves clients after the loss of the VIP owner. A service
+ * has no `branches` if no agent has shown its balancer. `flaw` says why a recorded failover proves nothing, such as its age.
+ */
 function hasTakenOver(to: string, service: Service | undefined, cluster: Cluster): boolean {
   if (!service?.branches.length) return false
   const [from = ''] = cluster.findVip(service.vip).holders
@@ -27,6 +34,10 @@ function hasTakenOver(to: string, service: Service | undefined, cluster: Cluster
   return found !== undefined && found.flaw === undefined
 }
 
+/**
+ * Lists each pair of a standby and a service for which nothing shows whether it could serve. Either its socket says nothing
+ * (`isUntested`), as if a notify script starts the service, or no test request to that standby has a result.
+ */
 function listUntested(cluster: Cluster): UntestedStandby[] {
   const { directors, realServers, problems, index, isVouched } = cluster
   const isUnready = (host: string, key: string) =>
@@ -60,6 +71,7 @@ export function listTestedStandbys({ directors, services, findVip }: Cluster): s
   })
 }
 
+/** Why a standby counts as untested, for each state of its socket. */
 const reasons: Readonly<Record<ServiceReadiness['socket'], string>> = {
   'not started': 'nothing listens there yet, but a notify script may start the service',
   'name server': 'a name server listens on other addresses there, and may add the VIP when it arrives',
@@ -71,7 +83,7 @@ const reasons: Readonly<Record<ServiceReadiness['socket'], string>> = {
   unknown: 'its keepalived.conf is unreadable, or keepalived has its own network namespace',
 }
 
-/** Describes which local services were not tested, and why. */
+/** Describes which local services were not tested, and why. `whyNoServices` is set if an agent has not checked them at all. */
 export function describeUntested(cluster: Cluster): OutputLine[] {
   const untested = groupAlike(listUntested(cluster), ({ host, socket }) => `${host} ${socket}`)
   const unasked = Map.groupBy(cluster.directors, ({ whyNoServices }) => whyNoServices)
@@ -95,7 +107,10 @@ export function describeUntested(cluster: Cluster): OutputLine[] {
   ]
 }
 
-/** Lists the standbys that may be unable to serve, although no check shows that. */
+/**
+ * Lists the standbys that may be unable to serve, although no check shows that. It omits those in maintenance.
+ * If an agent has not checked the services, correct responses to all test requests are enough.
+ */
 export function listUntestedStandbys(cluster: Cluster): string[] {
   const unasked = cluster.directors.flatMap(({ name, whyNoServices, isActive }) =>
     whyNoServices === undefined || isActive ? [] : name,

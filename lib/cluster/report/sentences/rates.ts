@@ -12,7 +12,7 @@ import { indexSharing, measureTraffic, type Rates } from '../rates.ts'
 
 const maxLines: number = 200
 
-/** Formats a rate: `39 req/s`, `6 conn/min`. */
+/** Formats a rate: `39 req/s`, or below one a second `6 conn/min`. Returns undefined if the rate is unknown. */
 export function formatRate({ unit, perSecond }: Rates): string | undefined {
   if (perSecond === undefined) return undefined
   const [value, time] = perSecond > 0 && perSecond < 1 ? [perSecond * 60, 'min'] : [perSecond, 's']
@@ -25,6 +25,7 @@ export function formatFailures({ failedShare }: Rates): string | undefined {
   return `${failedShare < 0.01 ? '<1' : Math.round(100 * failedShare)} % failed`
 }
 
+/** Describes traffic without a failure. `hasRejected`: many requests got a 4xx, which has not counted as one. */
 export function describeNoFailure({ hasRejected }: Rates): string {
   return hasRejected ? 'some got a 4xx' : 'none failed'
 }
@@ -33,7 +34,10 @@ export function formatWait({ ms }: Rates): string | undefined {
   return ms === undefined ? undefined : describeWait(ms)
 }
 
-/** Returns `39 req/s, 2 % failed, 4 ms`, and then shorter forms that keep what matters most. */
+/**
+ * Returns `39 req/s, 2 % failed, 4 ms`, and then shorter forms that keep what matters most.
+ * `sharedBy` counts the virtual servers that share these numbers, because they share a log.
+ */
 export function abbreviateRates(rates: Rates | undefined): string[] {
   if (rates === undefined) return []
   const [rate, failures, wait] = [formatRate, formatFailures, formatWait].map(format => format(rates))
@@ -71,6 +75,7 @@ function describeTree(tree: DirectorTree, findSharing: (pool: Pool) => readonly 
   return lines.length === 0 ? [] : [`traffic of ${tree.balancer.name} on ${tree.director}:`, ...lines]
 }
 
+/** Names a pool. One of IPVS has no name, so its virtual server stands for it. */
 function namePool({ name, services }: Pool): string {
   return name === '' ? services.map(shortenKey).join(', ') : `pool ${name}`
 }

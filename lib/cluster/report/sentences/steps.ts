@@ -1,4 +1,9 @@
-/** Builds the next steps of a fault from the actions of its checks: what to inspect or fix, and on which host. */
+/**
+ * Builds the next steps of a fault from the actions of its checks: what to inspect or fix, and on which host.
+ * An action is a `fix` or an inspection. `isElsewhere`: its text names its host. `isLasting`: it makes a fix survive a reboot.
+ * `isRollout`: it gives the order for changing both directors. `isComparison`: it compares their files.
+ * `alike` is the cause of a fault on each host, and `shows` the component that a problem shows to fail.
+ */
 
 import { groupAlike } from '@lvs/host/data'
 import { type Action, type Hint, mergeHints } from '@lvs/host/findings'
@@ -34,8 +39,12 @@ export interface NextStep extends Pick<Action, 'kind' | 'command' | 'isRollout'>
 }
 
 /**
- * Returns the steps for a fault: the actions of its checks, or places to inspect if its cause is unknown. `cutOff` is set if its
- * silent hosts are running. A cause that the evidence contradicts, or that has a certain fix, only gets its own actions.
+ * Returns the steps for a fault, from the first case that applies:
+ * 1. A cause that the evidence contradicts (`isDoubted`), or that has a certain fix, only gets its own actions.
+ * 2. Silent hosts that are running (`cutOff`) get a check of the network.
+ * 3. An unknown cause, or wrong content without an action, gets places to inspect, unless only one host was checked.
+ * 4. Clients without an answer behind NAT get a check of the return path.
+ * 5. Otherwise: the actions of the checks, the steps that must follow them, and one for a failure that they may not end.
  */
 export function listSteps(fault: Fault, cluster: Cluster, cutOff: CutOff | undefined): NextStep[] {
   const { cause, alike, consequences, uncertain } = fault
@@ -52,27 +61,33 @@ export function listSteps(fault: Fault, cluster: Cluster, cutOff: CutOff | undef
       ...adviseOnProxy(cause).map(action => makeStep('or', action, false)),
     ]
   }
-  // A server that is known to be silent has no problem with its return path.
-  const isExplained: boolean = cause.shows !== 'answers' && isUnanswered(cause)
-  const ofReturnPath: NextStep[] = isOneHost || isExplained ? [] : toSteps(adviseOnNat(cause, cluster))
+  // A server that is known to be silent has no problem with its return path. A problem that shows `answers` only knows that the
+  // clients which a director forwards get no response.
+  const isServerSilent: boolean = cause.shows !== 'answers' && isUnanswered(cause)
+  const ofReturnPath: NextStep[] = isOneHost || isServerSilent ? [] : toSteps(adviseOnNat(cause, cluster))
   // These steps replace those of the check for the real server, which would lack the port, or assume direct routing.
   if (ofReturnPath.length > 0) {
-    const own = {
+    const withoutFixes = {
       ...cause,
       actions: cause.actions.filter(({ isElsewhere, kind }) => !isElsewhere && kind !== 'fix'),
     }
     const ofDirector =
-      own.actions.length === 0 ? [] : listOwnSteps({ ...fault, cause: own, alike: [own] }, cluster)
+      withoutFixes.actions.length === 0
+        ? []
+        : listOwnSteps({ ...fault, cause: withoutFixes, alike: [withoutFixes] }, cluster)
     return [...ofReturnPath, ...ofDirector]
   }
   const steps = listOwnSteps(fault, cluster)
-  const open = consequences.filter(
+  const unexplained = consequences.filter(
     consequence =>
       uncertain.has(consequence) && (consequence.place === 'service' || consequence.place === 'VIP'),
   )
+  // The order of a rollout includes the reload.
   const loading: Action[] = steps.some(({ isRollout }) => isRollout) ? [] : adviseLoading(fault, cluster)
   const further: PlacedAction[] =
-    open.length === 0 || isOneHost ? [] : listPlacesToInspect(open, cluster, 'if that does not help,')
+    unexplained.length === 0 || isOneHost
+      ? []
+      : listPlacesToInspect(unexplained, cluster, 'if that does not help,')
   return [
     ...steps,
     ...toSteps([...adviseOnStaleArp(fault, cluster), ...adviseOnStepDown(fault), ...adviseOnStaleNdp(fault)]),
@@ -95,8 +110,8 @@ export function listStepsForSymptoms({ consequences }: Fault, cluster: Cluster):
 const maxGroups = 4
 
 /**
- * Turns the actions of the checks into steps.
- * Each host gets those of all its findings, and hosts with the same commands share them.
+ * Turns the actions of the checks into steps. Each host gets those of all its findings, and hosts with the same commands share
+ * them. A cause that was found from outside only has one set of actions, without a host in the label.
  */
 function listOwnSteps({ cause, alike, consequences, absorbed = [] }: Fault, cluster: Cluster): NextStep[] {
   // If all directors have sent their configuration, this run has compared them, so no step needs to.
@@ -107,13 +122,13 @@ function listOwnSteps({ cause, alike, consequences, absorbed = [] }: Fault, clus
   const ofStandbys: Problem[] = absorbed.flatMap(fault =>
     fault.cause.values.reason === cause.rule ? fault.alike : [],
   )
-  const same = [
+  const problems = [
     cause,
     ...[...alike, ...ofStandbys].filter(
       problem => isLocal && problem !== cause && isOnItsHost(problem, cluster),
     ),
   ]
-  const hints = [...Map.groupBy(same, ({ host }) => host)].map(([host, own]) => {
+  const hints = [...Map.groupBy(problems, ({ host }) => host)].map(([host, own]) => {
     // A tracked script only shows that a program does not run. Its unit shows why a plain start would fail.
     const ofUnit = consequences.find(
       consequence =>
@@ -125,14 +140,16 @@ function listOwnSteps({ cause, alike, consequences, absorbed = [] }: Fault, clus
     const all: Hint =
       ofUnit?.actions ??
       mergeHints(own.map(problem => adviseOnAbsentVip(problem, cluster) ?? problem.actions))
+    // Drop the comparison that this run has made, unless it is the only action.
     const useful: Hint = all.filter(({ isComparison }) => !(isComparison && areCompared))
     return { host, actions: fitRollout(useful.length > 0 ? useful : all, cause.about, cluster) }
   })
   const groups = groupAlike(hints, ({ actions }) => actions.map(({ command }) => command).join())
   const isRepair = ({ kind, command, isElsewhere }: Action) => kind === 'fix' && command && !isElsewhere
-  return groups.slice(0, maxGroups).flatMap((group, number) => {
+  return groups.slice(0, maxGroups).flatMap((group, groupIndex) => {
     const actions: Hint = group[0].actions
-    if (number > 0 && !actions.some(isRepair)) return []
+    // A further group of hosts only gets steps if it has a command that repairs them.
+    if (groupIndex > 0 && !actions.some(isRepair)) return []
     const where = isLocal ? ` on ${joinWords(group.map(({ host }) => host))}` : ''
     return (actions.length > 0 ? actions : adviseOnPing(cause, cluster)).map((action, at) => {
       if (at > 0) return makeStep(labelLaterStep(action), action, false)
@@ -168,7 +185,11 @@ export function makeStep(label: string, action: Action, namesHost: boolean): Nex
   }
 }
 
-/** Formats the steps as output lines, such as `fix it on lvs1: systemctl start keepalived`. */
+/**
+ * Formats the steps as output lines, such as `fix it on lvs1: systemctl start keepalived`.
+ * The kind of a line is its priority if space is short: the first `step`, a `sequel` (a command that completes the first fix),
+ * any other `repair`, and last an `option`. A line with `isForStep` is kept together with the first one.
+ */
 export function listStepLines(
   steps: readonly NextStep[],
   write = ({ label, text }: NextStep): string => `${label}: ${text}`,
@@ -184,16 +205,20 @@ export function listStepLines(
       ...(step.isRollout && { isForStep: true }),
     }
   })
-  // An edit shares its line with the reload, so that the line limit cannot keep one without the other.
-  const at: number = steps.findIndex(({ isLoading }) => isLoading)
-  const [edit, load] = [lines[0], lines[at]]
-  if (edit === undefined || load === undefined || at === 0 || edit.command !== undefined) return lines
+  // An edit (a first step without a command) shares its line with the reload, so that the line limit
+  // cannot keep only one of them.
+  const loadingAt: number = steps.findIndex(({ isLoading }) => isLoading)
+  const [edit, load] = [lines[0], lines[loadingAt]]
+  if (edit === undefined || load === undefined || loadingAt === 0 || edit.command !== undefined) return lines
   const stop: string = edit.text.at(-1) === '?' ? '' : '.'
   const text: string = `${edit.text}${stop} ${upperFirst(load.text)}`
-  return lines.toSpliced(at, 1).with(0, { ...load, kind: 'step', text })
+  return lines.toSpliced(loadingAt, 1).with(0, { ...load, kind: 'step', text })
 }
 
-/** True if the check has found the problem on the host itself, not from outside. */
+/**
+ * True if the check has found the problem on the host itself, so its actions are for that host.
+ * False if it was seen from outside, in a comparison with a `peer`, or if it is about another host (`about.host`).
+ */
 function isOnItsHost({ rule, place, host, peer, about, check }: Problem, { index }: Cluster): boolean {
   const isOfCluster: boolean = check === 'check_lvs_cluster' && !hasTrait(rule, 'of own host')
   const isOutside = place === 'service' || place === 'monitoring host' || isOfCluster

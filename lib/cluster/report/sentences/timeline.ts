@@ -1,4 +1,8 @@
-/** Builds the timeline of `--since` from the keepalived logs of all directors and the changes of settings. */
+/**
+ * Builds the timeline of `--since` from the keepalived logs of all directors and the changes of settings.
+ * An event is a new role (its subject is an instance), a real server that was `removed` or `added`, or a `note` with a sentence.
+ * `logNotes` are the fixed notes about a start or a stop. `clock.ahead` and `clock.error` are in milliseconds.
+ */
 
 import { describeAge, findNamed, uniqueBy } from '@lvs/host/data'
 import { count, joinWords } from '@lvs/plugin/text'
@@ -38,27 +42,28 @@ interface Burst {
 const maxBurstMs = { note: 2_000, role: 2_000, server: 10_000 }
 
 /**
- * Puts the events of all directors within the last `seconds` in order.
- * With `isPublic`, it quotes no log and no setting.
+ * Puts the events of all directors within the last `seconds` in order. With `isPublic`, it quotes no log and no setting.
+ * It joins events into bursts, and describes even the older ones, which show who was MASTER before.
  */
 export function makeTimeline(cluster: Cluster, seconds: number, isPublic: boolean = false): Timeline {
   const { directors, index, began } = cluster
   const since = began - seconds * 1000
 
   const bursts: Burst[] = []
-  const open = new Map<string, Burst>()
+  const lastBursts = new Map<string, Burst>()
   for (const { time, kind, host, subject: text } of listEvents(directors)) {
     const isHidden: boolean = isPublic && kind === 'note' && !Object.values<string>(logNotes).includes(text)
     const subject: string = isHidden ? 'an error in the log, or an edited file' : text
     const isServer = kind === 'removed' || kind === 'added'
+    // A burst joins the same note of all hosts, the changes of servers on all hosts, or the role changes of one host.
     const key = kind === 'note' ? `note ${subject}` : isServer ? 'server' : `role ${host}`
-    const known = open.get(key)
+    const lastBurst = lastBursts.get(key)
     const fits =
-      known?.kind === kind &&
-      time - known.time <= maxBurstMs[isServer ? 'server' : kind === 'note' ? kind : 'role']
-    const burst = fits ? known : { time, kind, hosts: new Set<string>(), subjects: new Set<string>() }
+      lastBurst?.kind === kind &&
+      time - lastBurst.time <= maxBurstMs[isServer ? 'server' : kind === 'note' ? kind : 'role']
+    const burst = fits ? lastBurst : { time, kind, hosts: new Set<string>(), subjects: new Set<string>() }
     if (!fits) bursts.push(burst)
-    open.set(key, burst)
+    lastBursts.set(key, burst)
     burst.hosts.add(host)
     burst.subjects.add(isServer ? index.nameOf(subject) : subject)
   }
@@ -76,6 +81,7 @@ export function makeTimeline(cluster: Cluster, seconds: number, isPublic: boolea
   return { moments: all.sort((one, other) => one.time - other.time), remarks }
 }
 
+/** The most changes that the timeline lists of those that one snapshot has found. */
 const maxPerSnapshot: number = 3
 
 /**
@@ -83,13 +89,13 @@ const maxPerSnapshot: number = 3
  * A change has the time of its reload, or else that of the snapshot that found it.
  */
 function listEdits(since: number, cluster: Cluster, isPublic: boolean): TimelineEntry[] {
-  const changes = listAllChanges(since, cluster).map(all =>
-    isPublic ? uniqueBy(all, ({ hosts, section }) => `${hosts} ${section}`) : all,
+  const changes = listAllChanges(since, cluster).map(ofSnapshot =>
+    isPublic ? uniqueBy(ofSnapshot, ({ hosts, section }) => `${hosts} ${section}`) : ofSnapshot,
   )
-  return changes.flatMap(all =>
-    all.slice(0, maxPerSnapshot).map((each, at) => {
+  return changes.flatMap(ofSnapshot =>
+    ofSnapshot.slice(0, maxPerSnapshot).map((each, at) => {
       const { hosts, loaded, until } = each
-      const rest: number = at === maxPerSnapshot - 1 ? all.length - maxPerSnapshot : 0
+      const rest: number = at === maxPerSnapshot - 1 ? ofSnapshot.length - maxPerSnapshot : 0
       const edit: string = isPublic
         ? formatSection(each.section)
         : describeEdit({ ...each, loaded: undefined }, cluster.ended)
@@ -129,12 +135,12 @@ function describeBurst(
   if (kind === 'removed') return `${hosts}: keepalived removed ${subjects} from the table`
   if (kind === 'added') return `${hosts}: keepalived added ${subjects} to the table`
   const instances = findNamed(directors, host)?.instances.or([]) ?? []
-  const isAll = instances.length > 0 && instances.every(({ name }) => burst.subjects.has(name))
+  const coversAllInstances = instances.length > 0 && instances.every(({ name }) => burst.subjects.has(name))
   if (kind !== 'MASTER') {
     for (const instance of burst.subjects) if (masters.get(instance) === host) masters.delete(instance)
-    return `${host}: ${isAll && instances.length > 1 ? 'all instances' : subjects} became ${kind}`
+    return `${host}: ${coversAllInstances && instances.length > 1 ? 'all instances' : subjects} became ${kind}`
   }
-  const before = [...burst.subjects].map(instance => masters.get(instance))
+  const mastersBefore = [...burst.subjects].map(instance => masters.get(instance))
   for (const instance of burst.subjects) masters.set(instance, host)
   // True if another director has given up a role at about the same time.
   const hasLeft = all.some(
@@ -143,11 +149,15 @@ function describeBurst(
       Math.abs(other.time - time) < maxBurstMs.server &&
       (other.kind === 'BACKUP' || other.kind === 'FAULT' || other.subjects.has(logNotes.stop)),
   )
-  const vips = isAll ? 'the VIPs' : `the VIPs of ${subjects}`
-  // Without that, both may be MASTER, so the text does not claim a move.
-  return hasLeft && !before.includes(host) ? `${vips} moved to ${host}` : `${host} took ${vips}`
+  const vips = coversAllInstances ? 'the VIPs' : `the VIPs of ${subjects}`
+  // Without that, both may be MASTER, so the text does not claim a move. Nor does it if this host was the last MASTER itself.
+  return hasLeft && !mastersBefore.includes(host) ? `${vips} moved to ${host}` : `${host} took ${vips}`
 }
 
+/**
+ * Returns the remarks about the log and the clock of a director. `begins` is set if older events are missing.
+ * A log that begins up to a minute late, and an error of the clock of up to a second, get none.
+ */
 function remarkOn(
   { name, history: log, clock }: Director,
   since: number,

@@ -1,4 +1,8 @@
-/** Describes the client traffic that a result about clients is based on. */
+/**
+ * Describes the client traffic that a result about clients is based on.
+ * The sources are logs and counters, which show responses, and the `connections` of IPVS, which do not.
+ * The monitoring host sends up to `testRequestsPerRun` requests itself, so only a higher count proves real clients.
+ */
 
 import { nameWebsites, type Pool } from '@lvs/balancers/pools'
 import {
@@ -33,7 +37,7 @@ import { onlyRedirects } from '#model/weigh/claim.ts'
 import { describeWindow } from '#rules/traffic-sentences.ts'
 
 /**
- * Returns at most one line, such as `2,340 requests in the last minute, 2 failed`.
+ * Returns at most one line, such as `2,340 requests in the last minute, 2 failed`, followed by what these numbers do not cover.
  * `isLimitKnown` means that the line before it already claims no more than the test requests show.
  * `isSilenceKnown` means that it names the clients that have stopped coming.
  */
@@ -52,23 +56,25 @@ export function describeTrafficEvidence(
     ofAnswers.every(({ traffic }) => traffic.source === 'counters') && requests.failed === 0
   const hasClients: boolean = requests.requests > (mayBeOnlyTests ? testRequestsPerRun : 0)
   const covered = new Set(hasClients ? ofAnswers.flatMap(({ services }) => services) : [])
-  const unseen: Service[] = listTestedServices(cluster).filter(
+  // The services without visible clients. One that only redirects, as port 80 to HTTPS, needs none if others have some.
+  const withoutClients: Service[] = listTestedServices(cluster).filter(
     service => !covered.has(service.key) && !(hasClients && onlyRedirects(service)),
   )
   const lone: number = sumBy(ofAnswers, ({ traffic }) => traffic.lone ?? 0)
-  const servers: string[] = uniq(
+  const unseenServers: string[] = uniq(
     listActiveTrees(cluster).flatMap(({ pools }) => namesOf(pools.flatMap(listUnseenServers))),
   )
   const silence: string | undefined = describeSilence(cluster)
   const sentences = [
     silence && !isSilenceKnown ? upperFirst(silence) : [],
     hasClients ? describeRequests(requests, ofAnswers, cluster) : [],
-    hasClients && servers.length > 0
-      ? `No log or counter shows the responses of ${joinWords(servers, 3)}`
+    hasClients && unseenServers.length > 0
+      ? `No log or counter shows the responses of ${joinWords(unseenServers, 3)}`
       : [],
-    unseen.length === 0 || listSeenSilences(cluster).length > 0 || (isLimitKnown && !hasClients)
+    // Omit this if the clients have stopped coming, which says more, or if the line before has said it.
+    withoutClients.length === 0 || listSeenSilences(cluster).length > 0 || (isLimitKnown && !hasClients)
       ? []
-      : `${hasClients ? `For ${listTargets(unseen)}, only` : 'Only'} ${plural(unseen.length, 'the test request was', 'test requests were')} seen`,
+      : `${hasClients ? `For ${listTargets(withoutClients)}, only` : 'Only'} ${plural(withoutClients.length, 'the test request was', 'test requests were')} seen`,
     connections.requests > testRequestsPerRun
       ? `The balancer counted ${formatCount(connections.requests)} connections ${describeWindow(connections.seconds)}, but cannot see their responses`
       : [],
@@ -82,7 +88,11 @@ function listSeenSilences({ evidence }: Cluster): ClientSilence[] {
   return evidence.silences.filter(({ isAfterPause }) => !isAfterPause)
 }
 
-/** Says that the clients of some services or websites have stopped coming. Their work may be done, but a fault looks the same. */
+/**
+ * Says that the clients of some services or websites have stopped coming. Their work may be done, but a fault looks the same.
+ * The model only tracks that for whole services. For websites, this searches the last minute of the idle pools of the services
+ * that have had a `steady` rate of clients.
+ */
 function describeSilence(cluster: Cluster): string | undefined {
   const { rates } = cluster.evidence
   const silences: ClientSilence[] = listSeenSilences(cluster)
@@ -105,6 +115,7 @@ export function mentionTrafficDoubt(cluster: Cluster): string {
   const silence: string | undefined = describeSilence(cluster)
   if (silence !== undefined) return `. But ${silence}`
   const { requests, failed } = sum(mergeServiceTraffic(listActiveTrees(cluster).flatMap(listTreeTraffic)))
+  // The failures reach half of the share that alarms, and the evidence about real clients does not call them harmless.
   const hasErrors: boolean =
     failed > (requests * defaultFailureThreshold) / 2 &&
     cluster.services.some(({ key }) => cluster.evidence.ofService(key).some(isSuspicious))
@@ -112,19 +123,19 @@ export function mentionTrafficDoubt(cluster: Cluster): string {
 }
 
 /**
- * Describes a notable share of 4xx responses. They may come from scanners, or from a fault that the checks cannot prove.
- * `isWide` means that many clients get that status.
+ * Describes the most frequent 4xx, if its share would alarm as a failure, or if many clients get a 4xx (`isWide`).
+ * These responses may come from scanners, or from a fault that the checks cannot prove.
  */
 function describeRejected(all: readonly ServiceTraffic[], { requests }: TimeBucket): string[] {
-  const weigh = ({ traffic }: ServiceTraffic): number =>
+  const countRejected = ({ traffic }: ServiceTraffic): number =>
     (traffic.rejected?.share ?? 0) * sumPresent(traffic).requests
-  const [max] = [...Map.groupBy(all, ({ traffic }) => traffic.rejected?.code)]
-    .map(([code, own]) => ({ code, share: sumBy(own, weigh) / requests }))
+  const [mostFrequent] = [...Map.groupBy(all, ({ traffic }) => traffic.rejected?.code)]
+    .map(([code, own]) => ({ code, share: sumBy(own, countRejected) / requests }))
     .sort((one, other) => other.share - one.share)
   const isWide: boolean = all.some(({ traffic }) => traffic.rejected?.isWide)
-  return max && (max.share >= defaultFailureThreshold || (isWide && max.share > 0))
+  return mostFrequent && (mostFrequent.share >= defaultFailureThreshold || (isWide && mostFrequent.share > 0))
     ? [
-        `${Math.max(1, Math.round(100 * max.share))} % got status ${max.code}, which has not counted as a failure`,
+        `${Math.max(1, Math.round(100 * mostFrequent.share))} % got status ${mostFrequent.code}, which has not counted as a failure`,
       ]
     : []
 }
@@ -140,8 +151,8 @@ function describeRequests(
 ): string[] {
   const { requests, failed, seconds } = whole
   const amount: string = `${formatCount(requests)} ${plural(requests, 'request', 'requests')} ${describeWindow(seconds)}`
-  // True shortly after an alarm about a 4xx. Once that page works again, the agent no longer counts its earlier 4xx as failures,
-  // but the RECOVERY must not claim that none has failed.
+  // True if an alarm about a 4xx is open, or has ended (`after`) within these seconds. Once that page works again, the agent no
+  // longer counts its earlier 4xx as failures, but the RECOVERY must not claim that none has failed.
   const followsAlarm: boolean = occurrences.some(
     ({ alarm, after = ended }) => Number(alarm?.shown.failure?.code) < 500 && ended - after < seconds * 1000,
   )
@@ -155,6 +166,9 @@ function describeRequests(
   return followsAlarm || rejected.length > 0 ? [amount, ...rejected] : [`${amount}, none failed`]
 }
 
+/**
+ * Says since when no request has failed, if that is at least 2 seconds. The newest bucket comes first, and `age` is in seconds.
+ */
 function describeLastFailure(all: readonly ServiceTraffic[]): string {
   const ends = all.flatMap(({ traffic }) => traffic.buckets.find(bucket => bucket.failed > 0)?.age ?? [])
   const since: number = Math.min(...ends)

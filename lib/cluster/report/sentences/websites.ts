@@ -1,4 +1,8 @@
-/** Sentences about the websites that a check run has requested, and about those that it has not. */
+/**
+ * Sentences about the websites that a check run has requested, and about those that it has not.
+ * A visit is a test request with its last `answer`, which may be from an earlier run. With `standby`, it goes to that director
+ * for its certificate. With `isPaused`, it is not sent, because its pool or its service is down.
+ */
 
 import { shortenKey } from '@lvs/host/addresses'
 import { describeAge, groupAlike, namesOf } from '@lvs/host/data'
@@ -31,7 +35,10 @@ const reasons: Readonly<Record<SkippedWebsite['reason'], string>> = {
 
 const maxRemarks: number = 5
 
-/** Says how old the oldest response is. Returns undefined if all responses are from this run. */
+/**
+ * Says how old the oldest response is. Returns undefined if all responses are from this run.
+ * `page` has the time of the status if only the TLS handshake was repeated since.
+ */
 function describeOldest(visits: readonly WebsiteRequest[], { began, ended }: Cluster): string | undefined {
   const oldest: number = visits.reduce(
     (time, visit) => Math.min(time, (!visit.isPaused && (visit.answer?.page ?? visit.answer)?.time) || time),
@@ -44,6 +51,7 @@ function describeOldest(visits: readonly WebsiteRequest[], { began, ended }: Clu
  * Counts the websites that respond:
  * `5 websites answer`, `32 websites answer (268 are not checked, and the oldest answer is 4 min old)`.
  * Returns undefined without websites.
+ * `ofServices` are the websites that the test request of their service covers.
  */
 export function countAnswering(
   cluster: Cluster,
@@ -54,12 +62,14 @@ export function countAnswering(
   const good: WebsiteRequest[] = visits.filter(
     visit => !visit.standby && !visit.isPaused && ratePage(visit) === 'good' && !excluded.has(visit.name),
   )
-  const open: number = uncheckedWebsites.length
+  const uncheckedCount: number = uncheckedWebsites.length
   if (good.length === 0)
-    return open === 0 ? undefined : `${count(open, 'website')} ${plural(open, 'is', 'are')} not checked`
+    return uncheckedCount === 0
+      ? undefined
+      : `${count(uncheckedCount, 'website')} ${plural(uncheckedCount, 'is', 'are')} not checked`
   const answering = new Set([...namesOf(good), ...ofServices]).difference(excluded)
   const doubts: string = [
-    open > 0 && `${open} ${plural(open, 'is', 'are')} not checked`,
+    uncheckedCount > 0 && `${uncheckedCount} ${plural(uncheckedCount, 'is', 'are')} not checked`,
     describeOldest(good, cluster),
   ]
     .filter(Boolean)
@@ -67,16 +77,22 @@ export function countAnswering(
   return `${count(answering.size, 'website')} ${plural(answering.size, 'answers', 'answer')}${doubts && ` (${doubts})`}`
 }
 
-/** Describes which websites were not checked, and why. */
+/**
+ * Describes which websites were not checked, and why: requests that no run has sent yet, VIPs and standbys that this
+ * run could not reach (`unreached`), requests that fail without an alarm, and `skipped` websites. Only -v shows a
+ * line of the kind `detail`.
+ */
 export function describeWebsites(cluster: Cluster): OutputLine[] {
   const { visits = [], skipped = [], unreached = [] } = cluster.websites ?? {}
   const active: WebsiteRequest[] = visits.filter(({ isPaused }) => !isPaused)
-  const closed = new Set(unreached.map(({ service, standby }) => `${service} ${standby}`))
+  const unreachedKeys = new Set(unreached.map(({ service, standby }) => `${service} ${standby}`))
   const waiting: WebsiteRequest[] = active.filter(
-    each => !each.answer && !closed.has(`${each.service} ${each.standby}`),
+    each => !each.answer && !unreachedKeys.has(`${each.service} ${each.standby}`),
   )
   const unchecked = new Set(findClaim(cluster).uncheckedWebsites)
   // The requests that fail without an alarm, because the website may refuse the monitoring host on purpose.
+  // That includes any failure on a standby, and a 4xx (`rejected`) of a website without other evidence.
+  // A 4xx alarms if the site file has `listed` the URL.
   const unproven: WebsiteRequest[] = active.filter(
     each =>
       ratePage(each) === 'unproven' ||
@@ -84,7 +100,7 @@ export function describeWebsites(cluster: Cluster): OutputLine[] {
         ? each.answer?.failure
         : each.answer?.rejected && each.kind !== 'listed' && unchecked.has(each.name)),
   )
-  // The websites that have never had a certificate for their own name.
+  // The websites that have never had a certificate for their own name. One that is only named by its VIP has no such name.
   const foreign: WebsiteRequest[] = active.filter(
     each =>
       !each.standby &&
