@@ -28,6 +28,7 @@ export interface ClusterCode {
 /**
  * Defines check_lvs_cluster with its two modes: the check of a cluster, and --relay. `parts` are the checks of one host or VIP.
  * `memory` is the alarm state that the last run has saved, and `alarm` is the number of a service that only repeats a result.
+ * `gather` does all I/O, and `judge` none. `answer` replaces the usual output by the response of an agent.
  */
 export const defineClusterCheck = (code: ClusterCode): Check =>
   defineCheck({
@@ -58,7 +59,7 @@ export const defineClusterCheck = (code: ClusterCode): Check =>
         // `lvs-checks serve` runs Clients first.
         // Without its shared snapshot, a dozen other services query the cluster themselves, and the queue only grows.
         isUrgent: ({ about }) => about === 'clients',
-        judge: ({ snapshot, cluster: known, memory }, given) => {
+        judge: ({ snapshot, cluster: built, memory }, given) => {
           const options = withMemory(given, memory)
           const { alarm, previous, state, certificates } = options
           if (alarm !== undefined && previous !== undefined) return judgeNumbered(alarm, previous)
@@ -66,7 +67,8 @@ export const defineClusterCheck = (code: ClusterCode): Check =>
           if (options.agent && options.with.length > 0) return judgeReports(snapshot)
           const states = new Map(state.map(each => [each.rule, each.state]))
           const judged: Snapshot = certificates === 'ignore' ? ignoreExpiring(snapshot) : snapshot
-          const cluster = known && judged === snapshot ? known : code.makeCluster(judged, states)
+          // `gather` may have built the model already. It only fits if the snapshot is still the same object.
+          const cluster = built && judged === snapshot ? built : code.makeCluster(judged, states)
           return certificates === 'only' ? judgeCertificates(cluster) : code.judgeCluster(cluster, options)
         },
         selectFacts: ({ snapshot }) => snapshot,

@@ -20,6 +20,8 @@ interface TrafficValues {
  * `when` and `cases` (the exceptions to `state`) go into the manual. `basis` is how a rule knows about an impact on clients.
  * `shows` is the component that it shows to fail, `breaks` are those that fail because of it, and `explains` lists the rules that
  * it causes. With `breaks: []`, it causes no symptom.
+ * `clients` is the impact, by default none yet. `variants` replace these links for some findings. Other code tests for `traits`
+ * instead of rule ids: the type `Trait` in lib/host/findings/rule.ts explains each. `values` declares what that code may read.
  */
 export const clusterRules = {
   'agent-silent': {

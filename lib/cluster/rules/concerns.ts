@@ -1,4 +1,4 @@
-/** The ids and values of the concerns that a prediction can have. */
+/** The ids and values of the concerns that a prediction can have. A concern is one thing that would be wrong after an event. */
 
 import type { Obstacle as BootObstacle } from '@lvs/host/boot'
 import type {
@@ -47,7 +47,10 @@ export type ConcernId =
   | 'vip-would-be-removed'
   | 'vmac-would-move'
 
-/** Why a prediction has a concern. The saved alarm state contains these ids, so they must not change. */
+/**
+ * Why a prediction has a concern: the rule of a present problem, an obstacle or a doubt of the simulation, or one of these words.
+ * `unseen` means that no check could read something. The saved alarm state contains these ids, so they must not change.
+ */
 export type ReasonId =
   | RuleId
   | Doubt['kind']
@@ -88,6 +91,7 @@ export type ReasonId =
   | 'replica not ready'
   | 'majority of etcd'
 
+/** The machine-readable details of a concern. The JSON output shows them. */
 export interface ConcernValues {
   readonly reason?: ReasonId
   /** The director that the reason is about. */
@@ -96,20 +100,24 @@ export interface ConcernValues {
   readonly hop?: string
   /** True if clients are already affected. */
   readonly isPresent?: boolean
+  /** What the clients of a service would get, and (`cause`) why. */
   readonly outcome?: ServiceOutcome
   readonly cause?: OutcomeReason | `flows ${string}`
+  /** Why open connections would break. */
   readonly loss?: ConnectionLossReason
   readonly quorum?: number
   /** The rule id of a mistake in a file. */
   readonly rule?: string
-  /** The concern that a later failure would have. */
+  /** The concern that a later failure would have, and its `state`. */
   readonly concern?: RuleId | ConcernId
   readonly state?: State
 
-  /** This value and the following ones are only read by people, not by code. */
+  /** A duration, such as that of the impact. The table of what-if counts a CRITICAL concern without it as lasting until a fix. */
   readonly seconds?: number
+  /** This value and the following ones, except `flows`, are for people. Code only uses them to tell two concerns apart. */
   readonly broken?: number
   readonly young?: number
+  /** The UDP flows that would break. If there are any, what-if does not say that no connection breaks. */
   readonly flows?: number
   readonly clients?: number
   readonly entries?: number

@@ -6,6 +6,9 @@ import { clusterRules } from './cluster.ts'
 export const ofElection: readonly ClusterComponent[] = ['adverts', 'instance', 'holder']
 export const ofServers: readonly ClusterComponent[] = ['entry', 'member', 'pool', 'forwarding']
 
+/**
+ * Defines a failover risk. `when` is its sentence in the manual. With `breaks: []`, it never counts as the cause of a symptom.
+ */
 const risk = (when: string, followsFrom?: readonly ClusterComponent[]) =>
   ({ state: 'WARNING', basis: 'risk', breaks: [], when, followsFrom }) as const
 /** Defines a failover risk that is only advice in the case `design`, in which the cluster is built that way. */
@@ -15,6 +18,8 @@ const riskUnless = (design: string, when: string, followsFrom?: readonly Cluster
 /**
  * The rules of check_lvs_failover. Each id is that of a concern in lib/cluster/predict/.
  * No client is affected yet, so none is CRITICAL.
+ * `of draining`: weight 0 in keepalived.conf can cause the risk. The state `advice` is OK, and WARNING with --strict.
+ * Use `ofServers` itself and no copy, because diagnose/failover-risks.ts recognizes these rules by that array.
  */
 export const failoverRules = {
   'vip-would-stay': riskUnless(

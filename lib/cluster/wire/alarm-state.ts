@@ -123,7 +123,10 @@ export const previousResults: OptionValueType<PreviousResults> = {
   },
 }
 
-/** Encodes the alarm state as one line that no monitoring system and no shell changes. */
+/**
+ * Encodes the alarm state as one line that no monitoring system and no shell changes: a JSON array, deflated, in base64url.
+ * The positions in that array are the format, so `readMemory` must use the same order. The lost keys fill its end.
+ */
 export function writeMemory(memory: SavedAlarmState): string {
   const {
     stamp,

@@ -1,6 +1,7 @@
 /**
  * The schema of a host's view: the JSON that an agent sends about its VRRP instances, its IPVS table, its traffic and its log.
  * `lenient` and `catch` drop a value that only a later agent knows, instead of refusing the whole response.
+ * A `flag` is `true` or absent. `KeysOf` makes a schema fail to compile if it lacks a key of that type.
  */
 
 import { type ServiceReadiness, socketStates } from '@lvs/checks/facts'
@@ -47,6 +48,7 @@ const refusal = z.enum(refusals).optional()
 const program = z.string().regex(plainProgram)
 const priority = z.int().min(0).max(255)
 
+/** A tracker of an instance. With weight 0, its failure causes the FAULT state. `ignoredFor` says why keepalived ignores it. */
 const tracker = z.object({
   kind: z.enum(['script', 'process', 'file', 'bfd', 'interface']),
   name,
@@ -184,7 +186,10 @@ const connectionsOfService = z.object({
   busy: fingerprints,
   closed: fingerprints,
 } satisfies KeysOf<VirtualServerConnections>)
-/** Statistics from the beginning of the IPVS list of connections. `isWhole`: they cover the whole list. */
+/**
+ * Statistics from the beginning of the IPVS list of connections. `isWhole`: they cover the whole list.
+ * `endedCopies` counts the ended connections that the sync daemon has copied from another director.
+ */
 const sample = z.object({
   isWhole: z.boolean(),
   hasFingerprints: z.boolean(),

@@ -45,20 +45,24 @@ export function nameSnapshot(header: PeriodHeader, time: number): string {
   return [key, recorder, number, start, interval, state, verdict, time, 'json'].join('.')
 }
 
+/** Matches the result of `nameSnapshot`: `KEY.RECORDER.NUMBER.START.INTERVAL.STATE.VERDICT.TIME.json`. */
 const pattern: RegExp =
   /^([\w.-]{1,120})\.(check|status)\.(\d{1,15})\.(\d{1,13})\.(\d{1,7})\.(OK|PLANNED|WARNING|CRITICAL|UNKNOWN)\.([\da-f]{1,8})\.(\d{1,13})\.json$/
 
-/** Groups the files into periods, in the order in which they were recorded. Other files are ignored. */
+/**
+ * Groups the files whose names only differ in the time into periods, in the order of their recording. Other files are ignored.
+ */
 export function listPeriods(files: readonly StoredSnapshot[]): HistoryPeriod[] {
   const periods = new Map<
     string,
     PeriodHeader & { end: number; snapshots: HistoryPeriod['snapshots'][number][] }
   >()
   for (const file of files) {
-    const [, key, recorder, number, first, interval, state, verdict = '', own] = pattern.exec(file.name) ?? []
-    const [start, time] = [Number(first), Number(own)]
+    const [, key, recorder, number, startText, interval, state, verdict = '', timeText] =
+      pattern.exec(file.name) ?? []
+    const [start, time] = [Number(startText), Number(timeText)]
     if (key === undefined || time < start) continue
-    const period = periods.getOrInsertComputed(file.name.slice(0, -`${own}.json`.length), () => ({
+    const period = periods.getOrInsertComputed(file.name.slice(0, -`${timeText}.json`.length), () => ({
       key,
       recorder: recorder as Recorder,
       number: Number(number),
@@ -86,7 +90,10 @@ export function isOnSchedule({ end, interval }: HistoryPeriod, time: number): bo
 
 export type HistoryGapReason = 'removed' | 'clock' | 'pause'
 
-/** Returns why snapshots are missing between two periods, or undefined if none is missing. */
+/**
+ * Returns why snapshots are missing between two periods, or undefined if none is missing.
+ * `removed`: a period between them was deleted. `clock`: the clock was set back. `pause`: no run has recorded one in time.
+ */
 export function findGap(before: HistoryPeriod, after: HistoryPeriod): HistoryGapReason | undefined {
   if (after.number > before.number + 1) return 'removed'
   if (isOnSchedule(before, after.start)) return undefined

@@ -1,4 +1,7 @@
-/** The schema of occurrences: the one record of when the monitoring host has first and last seen something. */
+/**
+ * The schema of occurrences: the one record of when the monitoring host has first and last seen something. "Of a source" means
+ * that only that kind has the field. Times are milliseconds since the epoch, and a `flag` is `true` or absent.
+ */
 
 import { trafficSources } from '@lvs/balancers/traffic'
 import type { TypeOf } from '@lvs/host/data'

@@ -1,4 +1,8 @@
-/** The schema of the programs that serve the VIPs of a director, with their websites, pools and servers. */
+/**
+ * The schema of the programs that serve the VIPs of a director, with their websites, pools and servers.
+ * lib/balancers/pools/ explains each field, in the types of the same names. A `flag` is `true` or absent.
+ * `lenient` and `catch` replace a value that only a later agent knows. `KeysOf` demands each key of that type.
+ */
 
 import {
   contrastKinds,
@@ -55,6 +59,10 @@ const contrast = z.object({
   status: amount,
 } satisfies KeysOf<HealthCheckContrast>)
 
+/**
+ * `inUse`: the balancer sends new clients there. `alive`: it responds as it should. `seconds`: how long it has had its state.
+ * `isUnchecked`: it keeps its clients after its death. `limit` is its maximum of connections.
+ */
 const server = z.object({
   name,
   address: name,
@@ -83,9 +91,11 @@ const pool = z.object({
   /** The role that the health check of the pool asks for, such as `leader`. */
   needs: z.enum(poolNeeds).catch('any'),
   usesAllBackups: flag,
+  /** The pool may have more servers than its file shows. */
   isPartial: flag,
   /** The pools that get its clients if it fails, or whose clients it gets. */
   detours: arrayOf(name, 100).optional(),
+  /** The longest time that its health checks need to notice a silent host. */
   noticeSeconds: optionalSeconds,
   queued: optionalAmount,
   hadServer: optionalBoolean,
@@ -95,6 +105,7 @@ const pool = z.object({
 
 const route = z.object({ path: optionalName, pool: optionalName } satisfies KeysOf<WebsiteRoute>)
 
+/** How clients reach a website through one service. `obstacle` is why no test request can. `pages` has a path for each pool. */
 const access = z.object({
   service: name,
   protocol: z.enum(webProtocols).catch('tls'),

@@ -1,4 +1,7 @@
-/** The schema of a report: the result of one check, as an agent sends it and as a snapshot contains it. */
+/**
+ * The schema of a report: the result of one check, as an agent sends it and as a snapshot contains it.
+ * `lenient` drops an invalid value instead of refusing the report. `KeysOf` demands each key of that type.
+ */
 
 import type { TypeOf } from '@lvs/host/data'
 import type { ProblemSubjects } from '@lvs/host/findings'
@@ -50,6 +53,7 @@ const about = z.object({
   trackers: names,
 } satisfies KeysOf<ProblemSubjects>)
 
+/** What a check has measured or found, by names that its rule declares. */
 const values = z
   .record(id, z.union([text, measured, z.boolean()]).optional())
   .refine(each => Object.keys(each).length <= 30) as z.ZodType<KnownValues>
@@ -75,6 +79,7 @@ export type SentProblem = TypeOf<typeof problemSchema>
 /** The facts of a problem. The diagnosis uses nothing else but its rule and its state. */
 export type ProblemData = Required<Pick<SentProblem, 'about' | 'clients' | 'values' | 'actions'>>
 
+/** A report as an agent sends it. `reportSchema` adds what only the monitoring host knows. */
 export const sentReport = z
   .object({
     check: id,

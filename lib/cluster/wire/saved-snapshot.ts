@@ -51,7 +51,8 @@ function isNotFinite(value: unknown): boolean {
 }
 
 /**
- * Schemas with higher limits. The results of this host's own checks were never validated, so they may be longer than an agent's.
+ * Schemas with higher limits, by the schema object that each replaces.
+ * The results of this host's own checks were never validated, so they may be longer than an agent's.
  */
 const wider = new Map<z.core.$ZodType, z.ZodType>([
   [field.name, z.string().max(1_100)],
@@ -76,6 +77,7 @@ function adapt(schema: z.core.$ZodType): z.ZodType {
   return own.clone({ ...own.def, shape })
 }
 
+/** Returns the length limit of an array schema, or 20,000 if it has none. The items are left out of the conversion. */
 function findMaxItems(array: z.ZodArray): number {
   return z.toJSONSchema(array.clone({ ...array.def, element: z.unknown() })).maxItems ?? 20_000
 }
@@ -92,13 +94,13 @@ const savedSnapshotSchema = (adapt(snapshotSchema) as z.ZodType<Snapshot>).super
       ['sources', namesOf(sources), max.directors],
       ['origins', origins.map(({ host }) => host), max.directors],
     ]
-    for (const [path, names, longest = Infinity] of lists) {
+    for (const [path, names, maxCount = Infinity] of lists) {
       const seen = new Set<string>()
-      const twice = names.find(name => seen.size === seen.add(name).size)
-      if (names.length > longest)
-        context.addIssue({ code: 'custom', path: [path], message: `the limit is ${longest}` })
-      if (twice !== undefined)
-        context.addIssue({ code: 'custom', path: [path], message: `it has ${quote(twice)} twice` })
+      const duplicate = names.find(name => seen.size === seen.add(name).size)
+      if (names.length > maxCount)
+        context.addIssue({ code: 'custom', path: [path], message: `the limit is ${maxCount}` })
+      if (duplicate !== undefined)
+        context.addIssue({ code: 'custom', path: [path], message: `it has ${quote(duplicate)} twice` })
     }
   },
 )
@@ -122,7 +124,10 @@ function refuseSize(limit: string): Failure {
   return refuse(`it is larger than the limit of ${limit}`, saveOne)
 }
 
-/** Reads what writeSavedSnapshot() has written. The text of a failure follows the name of the file: `it is empty`. */
+/**
+ * Reads what writeSavedSnapshot() has written. The text of a failure follows the name of the file: `it is empty`.
+ * It checks the size, converts an earlier format, validates the content, and last limits the work that the content can cause.
+ */
 export function readSavedSnapshot(file: string): Outcome<SavedSnapshot> {
   const parsed = parseJson(file.replace(/^\ufeff/, '').trimEnd())
   if (!parsed.ok) return parsed
@@ -135,6 +140,7 @@ export function readSavedSnapshot(file: string): Outcome<SavedSnapshot> {
   if (!('snapshot' in sent)) return refuse('it is JSON, but not a saved snapshot')
   if (sent.format !== format) return refuse('it has an invalid value at format')
   const { data, error } = content.safeParse(sent)
+  // The place of the first invalid value: one that the schema has refused, or one that it has silently changed.
   const path = error?.issues[0]?.path ?? findChange(data, sent)
   if (data !== undefined && path === undefined) return limitWork(data)
   const excess: string | undefined = describeExcess(error)
@@ -207,6 +213,7 @@ function findExceeded(text: string): string | undefined {
 /**
  * Returns the path of the first value that the schema has replaced or dropped, or undefined if there is none.
  * adapt() cannot remove the `catch` inside the lists of a configuration.
+ * An empty path means this value itself. A number that is not finite was sent as an object, so it differs on purpose.
  */
 function findChange(read: unknown, sent: unknown): PropertyKey[] | undefined {
   if (typeof read !== 'object' || read === null) return read === sent || isNotFinite(read) ? undefined : []

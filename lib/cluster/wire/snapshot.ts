@@ -1,4 +1,7 @@
-/** The schema of a snapshot: all that one run has collected about a cluster. */
+/**
+ * The schema of a snapshot: all that one run has collected about a cluster. Times are milliseconds since the epoch.
+ * A `flag` is `true` or absent. A description is what a director says about its configuration.
+ */
 
 import type { TypeOf } from '@lvs/host/data'
 import { configurationSchema } from '@lvs/host/keepalived-conf'

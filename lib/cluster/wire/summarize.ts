@@ -14,7 +14,11 @@ import type { Snapshot } from './snapshot.ts'
 const maxProblems = 50
 const maxTextLength = 1_000
 
-/** Returns the part of a check's result that matters for the whole cluster. */
+/**
+ * Returns the part of a check's result that matters for the whole cluster: its problems, its gaps, its observed facts and its
+ * metrics. Of the findings that are OK, it keeps the advice about uneven or full real servers (`shares`), tracked scripts that
+ * stop keepalived (`stoppers`), and the command that would permit reading the firewall (`filterGrant`, empty if there is none).
+ */
 export function summarize(result: FindingOf): Omit<Report, 'host' | 'check' | 'target'> {
   // Each check reports only the rules of its table.
   const finding = result as Finding
@@ -50,8 +54,8 @@ export function toOwnReport(host: string, finding: Finding, time?: number): Repo
 }
 
 /**
- * True if a gap is worth reporting for the cluster.
- * A firewall that was not queried is not: the site file decides whether the agents read it.
+ * True if a gap is worth reporting for the cluster. The options of the sync daemon are not, because check_lvs_director covers it.
+ * Nor is a firewall that was not queried: the site file decides whether the agents read it.
  */
 function isGapRelevantToCluster({ kind, subject, reason }: Gap): boolean {
   return subject !== syncDaemonGap && !(kind === firewallKind && reason === notAsked.text)
@@ -69,7 +73,10 @@ export function describeFailure(
   return { text, actions }
 }
 
-/** Replaces a connection failure with the certificate problem, if the connections fail only because of it. */
+/**
+ * Replaces a connection failure with the certificate problem, if the connections fail only because of it.
+ * If only some connections fail, it keeps the text that counts them. A certificate that affects no client yet keeps that impact.
+ */
 function unwrapCertificate(finding: Finding): Finding {
   if (finding.rule !== 'connections-failed' && finding.rule !== 'vip-failed') return finding
   const [first, ...others] = reasonsOf(finding)
@@ -98,6 +105,9 @@ function reasonsOf(finding: Finding): Finding[] {
   return failed.length === 0 || isAboutCertificate(finding) ? [finding] : failed.flatMap(reasonsOf)
 }
 
+/**
+ * Converts a finding for sending. `span` is its place in a file. `phrase` is its text with placeholders for the names of hosts.
+ */
 function toProblem(finding: Finding): SentProblem {
   const {
     rule = 'not-checked',
@@ -112,8 +122,9 @@ function toProblem(finding: Finding): SentProblem {
     span === undefined ? finding.text : say`${span.file}:${span.line}:${span.column}: ${finding.text}`
   const text = formatPhrase(phrase)
   // Drop whole actions instead of cutting them: half a command must not be pasted.
-  const fitting = [actions, actions.filter(({ isLasting }) => !isLasting)]
-  const whole = fitting.find(each => (formatHint(each)?.length ?? 0) <= maxTextLength) ?? []
+  // Those for the next reboot (`isLasting`) go first.
+  const choices = [actions, actions.filter(({ isLasting }) => !isLasting)]
+  const keptActions = choices.find(each => (formatHint(each)?.length ?? 0) <= maxTextLength) ?? []
   return {
     rule,
     variant,
@@ -123,6 +134,6 @@ function toProblem(finding: Finding): SentProblem {
     about,
     clients,
     values: { ...finding.values, ...(span && { file: span.file, line: span.line }) },
-    actions: whole,
+    actions: keptActions,
   }
 }

@@ -1,4 +1,7 @@
-/** The schema of the traffic of real clients. */
+/**
+ * The schema of the traffic of real clients. lib/balancers/traffic/ explains each field, in the types that `KeysOf` names.
+ * A `flag` is `true` or absent. `lenient` drops an invalid value instead of refusing the whole response.
+ */
 
 import { maxSources, type SourceReport } from '@lvs/balancers/pools'
 import {
@@ -61,7 +64,12 @@ const bucketKeys = {
 const isPossible = ({ requests, failed }: Sample): boolean => failed <= requests
 const bucket = z.object(bucketKeys).refine(isPossible)
 const sample = z.object({ requests: amount, failed: amount }).optional()
-/** Counts of client addresses: all (`count`), the affected ones (`hurt`), and those that have only got 4xx (`rejected`). */
+/**
+ * Counts of client addresses: all (`count`), the affected ones (`hurt`), and those that have only got 4xx (`rejected`).
+ * The samples give the impact if each visitor has the same weight (`equal`), on the busiest addresses (`main`), on the
+ * affected ones that are back (`returned`), and on the pages that have failed repeatedly. `retried`: the requests that the
+ * last fault could have hit.
+ */
 const visitors = z
   .object({
     count: amount,
@@ -75,6 +83,10 @@ const visitors = z
   } satisfies KeysOf<VisitorCounts>)
   .optional()
 
+/**
+ * A bucket of the history. `timed` counts the requests with a response time, and `lateMs` is that of their slowest 5 %.
+ * `visitors` is about failures, and `waiting` about slow responses.
+ */
 const pastBucket = z
   .object({
     ...bucketKeys,

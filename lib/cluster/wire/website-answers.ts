@@ -1,6 +1,8 @@
 /**
  * Rates the responses and certificates of websites.
  * Each snapshot repeats the requests with a bad response, and the model reports them.
+ * A visit is a test request with its last `answer`. With `standby`, it went to that director instead of the VIP.
+ * A certificate `isForeign` if it is meant for other names, and its `problem` is why this host rejects it.
  */
 
 import { orderBy } from '@lvs/host/data'
@@ -35,6 +37,7 @@ export function isExpiring({ certificate }: Pick<WebsiteAnswer, 'certificate'>, 
 /**
  * Returns what the certificate at the VIP has lost: its matching name, or trust. `named` and `trusted` are the times at which the
  * website last had these. Some websites never have a valid certificate, so only a loss counts.
+ * An expired certificate is no loss of trust: `isExpiring` covers it.
  */
 export function findCertificateLoss({
   standby,

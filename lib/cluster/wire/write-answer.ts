@@ -53,10 +53,12 @@ export function writeAnswer(
   const whole = { format: answerFormat, version, problem, began, ended, results: reports, view }
   const plain = renderFacts(whole)
   if (Buffer.byteLength(plain) + reserved < maxBytes) return `${plain}\n`
+  // The reduced parts of the view: the kernel without its connections, and the counters without those of single real servers.
   const kernel = view?.kernel && { settings: view.kernel.settings }
   const counters = view?.counters?.map(({ key, traffic }) => ({ key, traffic }))
   const hasTraffic: boolean = (view?.programs ?? view?.served) !== undefined
   const sources = limitSources([...(hasTraffic ? [droppedTraffic] : []), ...(view?.sources ?? [])])
+  // Each shortened response lacks the traffic that IPVS has `forwarded`, and so the flag that this is complete.
   const withViewParts = (parts: Partial<HostView>) => ({
     ...whole,
     view: { ...view, forwarded: undefined, hasAllTraffic: undefined, sources, ...parts },
@@ -90,6 +92,7 @@ export function writeAnswer(
     withFewerProblems(20, 200),
     withFewerProblems(1, 20),
   ]
+  // From the whole response to the shortest one. The iterator is lazy, so it only compresses until one fits.
   const attempts: [answer: object, edit: TrafficEdit][] = [
     [whole, all => all],
     ...trafficEdits.map((edit): [object, TrafficEdit] => [withSuspiciousTraffic, edit]),
@@ -121,7 +124,10 @@ const trafficEdits: readonly TrafficEdit[] = [
   (all, owner) => ('address' in owner ? undefined : all.map(mergeTimeBuckets)),
 ]
 
-/** Selects the virtual servers whose traffic may show a fault. */
+/**
+ * Selects the virtual servers whose traffic may show a fault: the lifetimes of connections, which are only sent if they differ
+ * between real servers, a history that could open an alarm, or more than one time bucket.
+ */
 function selectSuspiciousTraffic(all: readonly ServerTraffic[]): ServerTraffic[] {
   const isSuspicious = ({ traffic }: ServerTraffic): boolean =>
     traffic.some(
@@ -132,8 +138,8 @@ function selectSuspiciousTraffic(all: readonly ServerTraffic[]): ServerTraffic[]
 }
 
 /**
- * Merges the time buckets into four, split at the ages of 3, 55 and 150 seconds.
- * They still show a repair, the last minute, and how long a fault has lasted.
+ * Merges the time buckets into four, split at the ages of 3, 55 and 150 seconds. They still show a repair, the last minute, and
+ * how long a fault has lasted. The history (`past`) is shortened to 6 buckets, or dropped if it shows no failed or slow request.
  */
 function mergeTimeBuckets(traffic: Traffic): Traffic {
   const groups = Map.groupBy(traffic.buckets, ({ age }) => [3, 55, 150].findIndex(end => age < end))
@@ -164,6 +170,7 @@ export function addAnswers(answer: string, more: MoreAnswers, isNrpe: boolean): 
   }, answer)
 }
 
+/** Returns the size limit of the transport. With ssh, it is half of the output that the monitoring host reads from a program. */
 function findMaxAnswerBytes(isNrpe: boolean): number {
   return isNrpe ? maxBytes : outputLimits.other / 2
 }

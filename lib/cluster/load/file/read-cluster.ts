@@ -51,7 +51,11 @@ interface TypedDirector {
   readonly typed?: TypedHost
 }
 
-/** Reads the site file and the copies of keepalived.conf that the options name. Throws a `UserError` for invalid input. */
+/**
+ * Reads the site file and the copies of keepalived.conf that the options name. Throws a `UserError` for invalid input.
+ * `config` has the directors of the command line, each a host or a file. The command line wins over the site file.
+ * The classic mode generates services for the single checks instead of the cluster tool.
+ */
 export async function readCluster<Options extends DirectorsOptions & { readonly classic?: boolean }>(
   given: Options,
   probes: Probes,
@@ -59,21 +63,21 @@ export async function readCluster<Options extends DirectorsOptions & { readonly 
 ): Promise<NamedCluster<Options>> {
   const { site: path, cluster } = given
   validateClusterName(cluster)
-  const written = path === undefined ? emptySite : await readSiteFile(path, probes)
-  const options = addSiteOptions(given, written)
-  const isClassic: boolean = given.classic || written.mode === 'classic'
-  const { directors: words, notes } = await listDirectors(written, options, isClassic, probes)
-  const own: Site = {
-    ...written,
-    cluster: cluster ?? written.cluster,
-    ...(notes.length > 0 && { notes: [...(written.notes ?? []), ...notes] }),
+  const siteFile = path === undefined ? emptySite : await readSiteFile(path, probes)
+  const options = addSiteOptions(given, siteFile)
+  const isClassic: boolean = given.classic || siteFile.mode === 'classic'
+  const { directors: listed, notes } = await listDirectors(siteFile, options, isClassic, probes)
+  const siteWithName: Site = {
+    ...siteFile,
+    cluster: cluster ?? siteFile.cluster,
+    ...(notes.length > 0 && { notes: [...(siteFile.notes ?? []), ...notes] }),
   }
-  const site = addLogins(addTransport(own, options), words)
+  const site = addLogins(addTransport(siteWithName, options), listed)
   const directory = options.config.length > 0 || path === undefined ? undefined : dirname(path)
   const named: DirectorSource[] = []
-  const declared = options['no-keepalived'] && { keepalived: false }
-  for (const { director } of words)
-    named.push(await addCopy({ ...director, ...declared }, directory, probes, deadline))
+  const withoutKeepalived = options['no-keepalived'] && { keepalived: false }
+  for (const { director } of listed)
+    named.push(await addCopy({ ...director, ...withoutKeepalived }, directory, probes, deadline))
   return { site, options, named }
 }
 
@@ -111,7 +115,10 @@ export async function suggestSiteFile(name: string, probes: Probes): Promise<Hin
   return (await isFile(path, probes)) ? [fix(`For this cluster, use --site ${quoteWord(path)}`)] : undefined
 }
 
-/** Lists the directors of the command line, or else those of the site file. Only the classic mode may have both. */
+/**
+ * Lists the directors of the command line, or else those of the site file. Only the classic mode may have both. Each --config-id
+ * belongs to the director at its position. --skip-copy replaces a copy of the site file by a name and an address.
+ */
 async function listDirectors(
   { directors }: Site,
   { config, 'config-id': ids, 'skip-copy': skipped }: DirectorsOptions,
@@ -173,6 +180,7 @@ async function readWord(word: string, probes: Probes): Promise<TypedDirector> {
     // The host is also the name of the director, if it can be one.
     return { director: /^[A-Za-z0-9][^%]{0,63}$/.test(host) ? { name: host } : { address: host }, typed }
   }
+  // Anything else counts as a file, whose reading reports the error, unless it is missing and looks like a mistyped host.
   const advice: string | undefined = adviseWord(word)
   const about = await probes.describeFile(copy.config)
   if (advice === undefined || about.ok || about.kind !== 'missing') return { director: copy }
@@ -182,6 +190,7 @@ async function readWord(word: string, probes: Probes): Promise<TypedDirector> {
 /** Returns advice for a word that looks like a mistyped host, or undefined if it is probably meant as a path. */
 function adviseWord(word: string): string | undefined {
   if (locateCopy(word).name !== undefined) return undefined
+  // A host is meant by digits and dots, perhaps with a prefix length, or by one of `:@[;` or a space before the first slash.
   if (!/^(?:[\d.]+(?:\/\d+)?$|[^/]*[:@[\s;])/.test(word)) return undefined
   if (hidePassword(word) !== word && /:(?!\/\/).*@/s.test(word))
     return 'Remove the password: ssh must log in with a key'
@@ -194,29 +203,29 @@ function adviseWord(word: string): string | undefined {
  * Adds the user and the ports of the command line to the site.
  * If all directors have the same port, the real servers get it too. Throws a `UserError` if the logins conflict.
  */
-function addLogins(site: Site, words: readonly TypedDirector[]): Site {
-  const hosts: TypedHost[] = words.flatMap(({ typed }) => typed ?? [])
+function addLogins(site: Site, directors: readonly TypedDirector[]): Site {
+  const hosts: TypedHost[] = directors.flatMap(({ typed }) => typed ?? [])
   const [user = site.ssh.user, other] = new Set(hosts.flatMap(host => host.user ?? []))
   if (other !== undefined)
     throw new UserError(`all directors need the same user for ssh, not ${user} and ${other}`, [
       fix('Remove the users, and give each host its User in ~/.ssh/config'),
     ])
-  const twice = hosts.find(one => hosts.some(({ host, port }) => host === one.host && port !== one.port))
-  if (twice !== undefined)
-    throw new UserError(`each director needs an address of its own, but several have ${twice.host}`, [
+  const clash = hosts.find(one => hosts.some(({ host, port }) => host === one.host && port !== one.port))
+  if (clash !== undefined)
+    throw new UserError(`each director needs an address of its own, but several have ${clash.host}`, [
       fix('Give each director a name in ~/.ssh/config, with HostName and Port, and use these names'),
     ])
-  const agent = site[site.transport]
+  const transportSettings = site[site.transport]
   const [first, second] = new Set(hosts.map(({ port }) => port))
   const isCommon: boolean = second === undefined && hosts.every(({ port }) => port !== undefined)
-  const ownPorts = words.flatMap(({ director, typed }) =>
+  const ownPorts = directors.flatMap(({ director, typed }) =>
     typed?.port === undefined ? [] : [[objectName(director.name ?? typed.host), typed.port]],
   )
-  const ports = { ...agent.ports, ...Object.fromEntries(ownPorts) }
+  const ports = { ...transportSettings.ports, ...Object.fromEntries(ownPorts) }
   const withPorts: Site =
     ownPorts.length === 0
       ? site
-      : { ...site, [site.transport]: { ...agent, ports, ...(isCommon && { port: first }) } }
+      : { ...site, [site.transport]: { ...transportSettings, ports, ...(isCommon && { port: first }) } }
   return { ...withPorts, ssh: { ...withPorts.ssh, user } }
 }
 

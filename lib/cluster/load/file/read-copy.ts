@@ -18,29 +18,34 @@ import { uniq } from 'es-toolkit/array'
 import { withoutSecrets } from '#wire/description/without-secrets.ts'
 import type { DirectorSource } from './directors.ts'
 
-/** Reads a copy of keepalived.conf as its director does, with the @ID lines that are meant for it. */
+/**
+ * Reads a copy of keepalived.conf as its director does, with the @ID lines that are meant for it.
+ * `unreadIds` lists the ids in the file if none of its @ID lines applies.
+ */
 export async function readCopy(
   path: string,
   director: SiteDirector,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Outcome<ConfigCopy>> {
-  const { 'config-id': given } = director
-  const files = await probes.configFiles(path, given, deadline, unknownVersion, 'unknown')
+  const { 'config-id': givenId } = director
+  // The version of its keepalived is unknown, and so is whose file it is: an include is searched in
+  // /etc/keepalived, then beside it.
+  const files = await probes.configFiles(path, givenId, deadline, unknownVersion, 'unknown')
   if (!files.ok) return files
   const read = await parseCompleteConfig(files.value)
   if (!read.ok) return read
   const { model, parsed } = read.value
   const ids = uniq([...parsed.conditions.keys()].map(key => key.replace(/^@\^?/, '')))
   // The file has lines with @ID or @^ID, but no id was given: infer one, and read the file again.
-  if (given === undefined && ids.length > 0) {
+  if (givenId === undefined && ids.length > 0) {
     const id = concludeId(director, ids, files.value.configId)
     return readCopy(path, { ...director, 'config-id': id }, probes, deadline)
   }
   const isAnyRead = parsed.conditions.values().some(isRead => isRead)
   const about = await probes.describeFile(path)
   const modified = about.ok ? about.value.modified : undefined
-  return success({ path, model, modified, id: given, unreadIds: isAnyRead ? [] : ids })
+  return success({ path, model, modified, id: givenId, unreadIds: isAnyRead ? [] : ids })
 }
 
 /** Returns the first setting in which the copy of a director differs from its description. */
@@ -70,6 +75,7 @@ function concludeId(director: SiteDirector, ids: readonly string[], ownId: strin
   return found ?? (name === undefined ? ownId : shorten(name))
 }
 
+/** A setting to compare: its name in the output, and a value that is compared as JSON. */
 type ComparedValue = readonly [name: string, value: unknown]
 
 /** The first setting in which a copy differs from the description of its director, such as `virtual_router_id of VI_1`. */

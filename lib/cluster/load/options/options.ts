@@ -1,4 +1,7 @@
-/** The option tables of check_lvs_cluster and `lvs-checks status`, and the rules for combining the options. */
+/**
+ * The option tables of check_lvs_cluster and `lvs-checks status`, and the rules for combining the options. In a table, `main`
+ * marks the options of the short help, `single` and `many` say how often one may occur, and `inSection` gives its heading.
+ */
 
 import { leaderScriptOption } from '@lvs/checks/options'
 import {

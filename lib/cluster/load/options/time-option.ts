@@ -27,10 +27,10 @@ export const moment: OptionValueType<TimeResolver> = {
   },
 }
 
-const day: number = 86_400_000
-const units: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: 3_600_000, d: day }
+const dayMs: number = 86_400_000
+const units: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: 3_600_000, d: dayMs }
 
-/** Parses a relative time such as `20 min ago`. */
+/** Parses a relative time such as `20 min ago`. It stands for a whole minute, or for a second if that is its unit. */
 function readAge(text: string): TimeResolver | undefined {
   const pattern: RegExp = /^(\d{1,4}) ?([smhd]|(?:sec|second|min|minute|hour|day)s?) ago$/
   const [, number, name = ''] = pattern.exec(text.trim().toLowerCase()) ?? []
@@ -43,9 +43,13 @@ function readAge(text: string): TimeResolver | undefined {
   }
 }
 
+/**
+ * Returns the latest span with this time that is not after `now`, or else the earliest one.
+ * A midnight and a `wall` time are local times, counted as if they were UTC. Subtracting the offset gives the instant.
+ */
 function findSpan({ clock, hasSeconds, offset, day: named }: PastedTime, now: number): TypedTimeSpan {
   const offsetAt = offset === undefined ? localOffset : () => offset
-  const today: number = Math.floor((now + offsetAt(now)) / day) * day
+  const today: number = Math.floor((now + offsetAt(now)) / dayMs) * dayMs
   const times: number[] = listMidnights(named, today).flatMap(midnight =>
     listInstants(midnight + clock, offsetAt),
   )
@@ -55,8 +59,8 @@ function findSpan({ clock, hasSeconds, offset, day: named }: PastedTime, now: nu
 
 /** Lists the midnights of the days that may be meant, the oldest first. */
 function listMidnights(named: PastedTime['day'], today: number): number[] {
-  if (named === undefined) return [today - day, today]
-  if (typeof named === 'string') return [named === 'today' ? today : today - day]
+  if (named === undefined) return [today - dayMs, today]
+  if (typeof named === 'string') return [named === 'today' ? today : today - dayMs]
   // The last 29 February may be years ago.
   const year: number = new Date(today).getUTCFullYear()
   const years: number[] = named.year === undefined ? [4, 3, 2, 1, 0].map(ago => year - ago) : [named.year]
@@ -67,9 +71,12 @@ function localOffset(time: number): number {
   return -new Date(time).getTimezoneOffset() * 60_000
 }
 
-/** Lists the instants at which a wall clock shows this time. That happens twice when summer time ends, or never when it begins. */
+/**
+ * Lists the instants at which a wall clock shows this time. That happens twice when summer time ends.
+ * A time that is skipped when it begins gets the offset of the day before.
+ */
 function listInstants(wall: number, offsetAt: (time: number) => number): number[] {
-  const guesses = [wall - offsetAt(wall - day), wall - offsetAt(wall + day)]
+  const guesses = [wall - offsetAt(wall - dayMs), wall - offsetAt(wall + dayMs)]
   const right = guesses.filter(guess => guess + offsetAt(guess) === wall)
   return right.length > 0 ? right : guesses.slice(0, 1)
 }
@@ -127,6 +134,10 @@ interface CalendarDay {
 /** The parsed time; or the reason if the text has several meanings; or undefined if it is not a time. */
 type TimeParseResult = PastedTime | string | undefined
 
+/**
+ * Matches the time of day in a lower-case text. It follows a space, `_`, the `t` of ISO 8601, or the colon in
+ * `28/dec/2026:23:50`. The groups are hours, minutes, seconds (without a fraction), am or pm, and the zone.
+ */
 const clockPattern: RegExp =
   /(?:^|[ _]|(?<=\d|day)t|(?<=\/\d{4}):)(\d\d?):(\d\d)(?::(\d\d)(?:[.,]\d{1,9})?)?(?: ?([ap]m))?(?: ?([+-]\d\d(?::?\d\d)?|z|utc|msk|[a-z]{2,3}t))?(?= |$)/
 const months: readonly string[] = 'jan feb mar apr may jun jul aug sep oct nov dec'.split(' ')
@@ -142,11 +153,13 @@ const dayPatterns: readonly RegExp[] = [
 
 const maxTextLength: number = 100
 
+/** Parses the time of day, and then the rest of the text as the day, without a leading weekday. */
 function readPastedTime(written: string): TimeParseResult {
   const text: string = written.slice(0, maxTextLength).trim().toLowerCase().replace(/\s+/g, ' ')
-  const [whole = '', hours, minutes, seconds, half, zone] = clockPattern.exec(text) ?? []
+  const [whole = '', hours, minutes, seconds, amOrPm, zone] = clockPattern.exec(text) ?? []
   const [hour = 0, minute = 0, second = 0] = [hours, minutes, seconds ?? 0].map(Number)
-  if (!(hour <= (half ? 12 : 23) && minute < 60 && second < 60)) return undefined
+  // Without a match, the numbers are NaN, which fails too.
+  if (!(hour <= (amOrPm ? 12 : 23) && minute < 60 && second < 60)) return undefined
   const rest: string = text.replace(whole, '').replace(/^(?:mon|tue|wed|thu|fri|sat|sun),? /, '')
   const days: PastedTime['day'][] = listDays(rest)
   if (days.length === 0) return undefined
@@ -154,11 +167,12 @@ function readPastedTime(written: string): TimeParseResult {
   const offset: number | undefined = zone === undefined ? undefined : findOffset(zone)
   if (Number.isNaN(offset))
     return 'because its time zone is unknown or ambiguous. Omit it, or write it as in +08:00'
-  const ofDay: number = half ? (hour % 12) + (half === 'pm' ? 12 : 0) : hour
+  const ofDay: number = amOrPm ? (hour % 12) + (amOrPm === 'pm' ? 12 : 0) : hour
   const clock: number = ((ofDay * 60 + minute) * 60 + second) * 1000
   return { clock, hasSeconds: seconds !== undefined, offset, day: days[0] }
 }
 
+/** Lists the days that a text may mean: none if it is invalid, and two for `01/02/2026`. An empty text gives `[undefined]`. */
 function listDays(text: string): PastedTime['day'][] {
   if (text === '' || text === 'today' || text === 'yesterday') return [text || undefined]
   const found = dayPatterns.flatMap((pattern): CalendarDay | [] => {

@@ -18,10 +18,12 @@ type AskedEndpoint = Pick<Report, 'host' | 'port' | 'protocol'>
 
 /** Finds the real servers, VIPs and services of a cluster by the addresses, ports and keys that the checks report. */
 export class AddressIndex<Service extends VirtualService = VirtualService> {
+  /** The name of each real server, by its addresses. */
   readonly #names: ReadonlyMap<string, string>
   readonly #vips: ReadonlySet<string>
   /** The services by the name of a real server and its port: `web1 80`, `web1 53/udp`. */
   readonly #served = new Map<string, Service[]>()
+  /** The services by their key (`TCP 192.0.2.10:80`, `FWM 5`), and a firewall mark also by the key that its clients know. */
   readonly #services = new Map<string, Service[]>()
 
   constructor(layout: Omit<Layout, 'services'> & { readonly services: readonly Service[] }) {
@@ -61,8 +63,8 @@ export class AddressIndex<Service extends VirtualService = VirtualService> {
   }
 
   /**
-   * Finds the services that lead to these ports of a real server.
-   * A real server behind NAT knows its ports, but not the services.
+   * Finds the services that lead to these ports of a real server; undefined if none does.
+   * `ports` is a value of a problem, such as `80 53/udp`. A real server behind NAT knows its ports, but not the services.
    */
   findServed(server: string, { port, ports = port }: Values): Set<Service> | undefined {
     const own: string[] = String(ports).split(' ')

@@ -1,6 +1,7 @@
 /**
  * Plans the checks for services that the directors serve themselves, such as HAProxy, including the test requests to each
  * standby.
+ * A call is a check with its options. A service of the plan has a `command` if an agent runs it, and not the monitoring host.
  */
 
 import { familyOf } from '@lvs/host/addresses'
@@ -41,6 +42,7 @@ export function addLocalCalls(
   const allPortVips = balanced.flatMap(({ key, service }) =>
     service.kind === 'fwmark' ? [site.services[key]?.address] : service.port === 0 ? [service.address] : [],
   )
+  // The services to check, each with its test request. The site file (`given`) may switch off the check, or only the request.
   const checked = local.flatMap(service => {
     const [given, endpoint] = [site.services[service.key], endpointOf(service)]
     if (endpoint === undefined || given?.check === 'none') return []
@@ -51,7 +53,8 @@ export function addLocalCalls(
     return { ...endpoint, key: service.key, call: isAsked ? call : undefined }
   })
   const vipsBy = new Map(directors.map(director => [director, new Set(listOwnVips(director))]))
-  // A VIP may belong to only two of three directors. One that no director has may be on any.
+  // A VIP may belong to only two of three directors.
+  // One that no director has may be on any, and a director without VRRP may have any.
   const mayHold = (director: NamedDirector, vip: string): boolean =>
     vipsBy.get(director)?.has(vip) === true ||
     director.model.instances.length === 0 ||
@@ -66,14 +69,17 @@ export function addLocalCalls(
   })
 }
 
-/** Reduces a plan to the part that shows whether the standbys could serve. */
+/**
+ * Reduces a plan to the part that shows whether the standbys could serve: the agents of the directors with local services, and
+ * the test requests to these services through the VIP.
+ */
 export function narrowToStandbys(plan: ClusterPlan): ClusterPlan {
   const hosts = plan.hosts.filter(({ local }) => local !== undefined)
   const keys = new Set(hosts.flatMap(({ local }) => local?.keys ?? []))
-  const vips = new Map(plan.hosts.map(({ name, address }) => [name, address]))
+  const addresses = new Map(plan.hosts.map(({ name, address }) => [name, address]))
   const services = plan.services.filter(({ host, call, command }) =>
     command === undefined
-      ? call !== undefined && keys.has(toSiteKey(keyOfCall(vips.get(host) ?? '', call)))
+      ? call !== undefined && keys.has(toSiteKey(keyOfCall(addresses.get(host) ?? '', call)))
       : hasNamed(hosts, host),
   )
   const isAsked = ({ name }: ClusterHost): boolean => services.some(({ host }) => host === name)
@@ -143,7 +149,10 @@ function planRequest(call: CheckCall, vip: string, address: string): DirectReque
   }
 }
 
-/** Returns the same request for another address, without its time thresholds: a standby is idle and cold. */
+/**
+ * Returns the same request for another address, without its time thresholds: a standby is idle and cold. It also drops the
+ * options that add further targets or choose the address family. The Host header and SNI keep the name of the original request.
+ */
 function redirect(call: CheckCall, vip: string, address: string): CheckCall {
   const { warning: _w, critical: _c, realserver: _r, config: _f, 'config-id': _i, ...kept } = call.options
   const {
@@ -159,7 +168,7 @@ function redirect(call: CheckCall, vip: string, address: string): CheckCall {
     call.mode === 'tcp' || isDnsOrUdpCall(call)
       ? { hostname: address, ...(usesTls && { sni: options.sni ?? hostname }) }
       : { 'IP-address': address, hostname }
-  // The database on a standby is a replica until the failover.
+  // Each `protocol` but SMTP is that of a database, which on a standby is a replica until the failover.
   const role = options.protocol !== undefined && options.protocol !== 'smtp' && { 'read-only': true as const }
   return { ...call, options: { ...options, ...place, ...role, connections: '1' } }
 }

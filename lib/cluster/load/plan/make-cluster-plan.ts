@@ -1,4 +1,7 @@
-/** Adds the services of the cluster tool to the plan. */
+/**
+ * Adds the services of the cluster tool to the plan: the list of hosts and services for the monitoring system.
+ * These are Cluster (`whole`), Clients and Redundancy (`questions`), Failover and Certificates. Intervals are in seconds.
+ */
 
 import { namesOf } from '@lvs/host/data'
 import {
@@ -81,6 +84,7 @@ function planAlarms(
   if (whole === undefined) return { questions: [] }
   // The output returns in the next command line, so it must be plain.
   const { output: _, verbose: _verbose, ...options } = whole.call?.options ?? {}
+  // If a test request has thresholds for its certificate, the service Certificates reports an expiry, and the others ignore it.
   if (!services.some(({ call }) => call?.options.certificate !== undefined))
     return { questions: planQuestions(whole, options, site) }
   return {
@@ -92,8 +96,8 @@ function planAlarms(
 /** Plans the services Clients and Redundancy, which notify instead of the single checks. */
 function planQuestions(whole: PlanService, options: CheckCall['options'], site: Site): PlanAlarmServices[] {
   return (['clients', 'redundancy'] as const).map(about => {
-    const { contacts, period, check: pace } = site.notify[about] ?? {}
-    const check = { ...site.check, ...pace }
+    const { contacts, period, check: ownSchedule } = site.notify[about] ?? {}
+    const check = { ...site.check, ...ownSchedule }
     const make = (name: string, own: CheckCall['options']) => ({
       ...whole,
       name,
@@ -103,11 +107,11 @@ function planQuestions(whole: PlanService, options: CheckCall['options'], site: 
       make(`${serviceNames[about]} ${at + 2}`, { alarm: `${at + 2}` }),
     )
     // A numbered service (Clients 2) only reports what the main one has confirmed, so it runs often and needs no retry.
-    const often = Math.min(check.interval, check.retry)
+    const minGap = Math.min(check.interval, check.retry)
     return {
       services: [
         { ...make(serviceNames[about], options), ...check },
-        ...numbered.map(each => ({ ...each, interval: often, retry: often, attempts: 1 })),
+        ...numbered.map(each => ({ ...each, interval: minGap, retry: minGap, attempts: 1 })),
       ],
       contacts,
       period,

@@ -1,4 +1,8 @@
-/** Derives the `Layout` of a cluster (its hosts, VIPs, services and instances) from the monitoring plan. */
+/**
+ * Derives the `Layout` of a cluster (its hosts, VIPs, services and instances) from the monitoring plan.
+ * The plan lists the hosts and services for the monitoring system. The call of a service is its check with the options.
+ * A service has the key `TCP 192.0.2.10:80` in the layout, and `192.0.2.10:80` in the site file (`toSiteKey`).
+ */
 
 import { proxyOptions } from '@lvs/checks/options'
 import { addressesOf, formatEndpoint, formatService } from '@lvs/host/addresses'
@@ -30,8 +34,8 @@ import type { ClusterPlan } from './cluster-plan.ts'
 import { listConfiguredInstances, listServices } from './layout.ts'
 
 /**
- * Returns the name of a host in the output.
- * People know a VIP by its address, and also a real server that has no name in the site file.
+ * Returns the name of a host in the output. People know a VIP by its address, and also a real server that has no name in the site
+ * file. The generated name of such a server ends with `-rs-ADDRESS`.
  */
 export function nameOf({ kind, name, address }: PlanHost): string {
   return kind === 'VIP' || name.endsWith(`-rs-${address}`) ? address : name
@@ -47,14 +51,15 @@ export function describeCluster(plan: ClusterPlan, sources: readonly DirectorSou
     VIP: vips = [],
   } = Object.groupBy(plan.hosts, ({ kind }) => kind)
   const models = sources.map(({ model }) => model)
+  // The virtual servers. Only a firewall mark lacks a VIP.
   const balanced = listServices(models).map(service => {
     const given = service.vip === undefined ? site.services[toSiteKey(service.key)] : undefined
     if (given === undefined) return service
     const mark = { ...service, vip: given.address, port: given.port }
     return usesUdp(given) ? { ...mark, isUdpMark: true as const } : mark
   })
-  const configured = new Set(sources.flatMap(listOwnVips))
-  const floating = listFloating(site).filter(({ address }) => !configured.has(address))
+  const vipsOfKeepalived = new Set(sources.flatMap(listOwnVips))
+  const floating = listFloating(site).filter(({ address }) => !vipsOfKeepalived.has(address))
   return {
     name: plan.cluster,
     directors: director.map(({ name, addresses }) => ({ name, addresses })),
@@ -63,6 +68,7 @@ export function describeCluster(plan: ClusterPlan, sources: readonly DirectorSou
       addresses: host.addresses,
       // Only a real server behind NAT has the directors as its parents.
       isBehindNat: host.parents.length > 0 || undefined,
+      // The plan marks a real server as `isRedundant` if the site file lists it as unreachable.
       ...(host.isRedundant && { isUnreachable: true as const }),
     })),
     vips: addressesOf(vips),
@@ -90,7 +96,10 @@ function addFloating(
   })
 }
 
-/** Services without a virtual server, such as HAProxy on the directors. */
+/**
+ * Lists the services without a virtual server, such as HAProxy on the directors: those with a test request, and the UDP services
+ * that get none (`unasked`).
+ */
 function listPrograms(plan: ClusterPlan, balanced: readonly VirtualService[]): VirtualService[] {
   const known = new Set(balanced.map(keyForClients))
   return [...indexCalls(plan).keys().map(toSiteKey), ...Object.keys(plan.unasked)].flatMap(name => {
@@ -117,15 +126,16 @@ function addRequests(
   plan: ClusterPlan,
 ): VirtualService[] {
   const [blocks, calls] = [indexBlocks(models), indexCalls(plan)]
-  const described = new Map<DescribedVirtualServer, ReadonlyMap<string, readonly HealthCheck[]>>()
+  const cache = new Map<DescribedVirtualServer, ReadonlyMap<string, readonly HealthCheck[]>>()
   return services.map(service => {
     const call = calls.get(keyForClients(service))
     // Why a UDP service gets no test request.
     const unasked = plan.unasked[toSiteKey(service.key)]
     if (call === undefined) return unasked === undefined ? service : { ...service, unasked }
-    const all = (blocks.get(service.key) ?? []).map(each => described.getOrInsertComputed(each, listChecks))
+    const ofBlocks = (blocks.get(service.key) ?? []).map(each => cache.getOrInsertComputed(each, listChecks))
     const servers = service.servers.map(server => {
-      const [checks, ...others] = all.map(each => each.get(server.address))
+      const [checks, ...others] = ofBlocks.map(each => each.get(server.address))
+      // The health checks of a real server stay unknown unless all directors have the same.
       const isCommon = others.every(other => JSON.stringify(other) === JSON.stringify(checks))
       return isCommon ? { ...server, checks } : server
     })

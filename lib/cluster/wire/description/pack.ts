@@ -38,7 +38,10 @@ function countCharacter(character: string, text: string): number {
   return count
 }
 
-/** How the line number of a mark is encoded: relative to the mark before it, or to that of the last tracker of the same kind. */
+/**
+ * How the line number of a mark is encoded: relative to the mark before it, or to that of the last tracker of the same kind.
+ * `packBlocks` and `unpackBlocks` must get the same value, and visit the keys in the same order.
+ */
 type Counting = 'in order' | 'by kind'
 
 /** True for the keys whose value is a mark: a position in keepalived.conf. */
@@ -52,20 +55,20 @@ const repeated: ReadonlySet<string> = new Set(['address', 'port', 'subject', 'vi
  */
 export function packBlocks(blocks: object, counting: Counting, skipped?: ReadonlySet<string>): string {
   const files = new Map<string, number>()
-  const lines = new Map<unknown, number>()
-  const last = new Map<string, unknown>()
+  const lastLines = new Map<unknown, number>()
+  const lastValues = new Map<string, unknown>()
   const json = JSON.stringify(blocks, function (this: { kind?: string }, key, value) {
     if (value === undefined || skipped?.has(key)) return undefined
     if (isMark(key)) {
       const { file, line, column }: LineMark = value
       const kind = counting === 'by kind' && this.kind
-      const step = line - (lines.get(kind) ?? 0)
-      lines.set(kind, line)
+      const step = line - (lastLines.get(kind) ?? 0)
+      lastLines.set(kind, line)
       return [files.getOrInsert(file, files.size), step, column]
     }
     if (!repeated.has(key)) return value
-    if (last.get(key) === value) return null
-    last.set(key, value)
+    if (lastValues.get(key) === value) return null
+    lastValues.set(key, value)
     return value
   })
   return pack(`${JSON.stringify([...files.keys()])}\n${json}`)
@@ -76,22 +79,22 @@ export function unpackBlocks(packed: string, counting: Counting): unknown {
   const text = unpack(packed)
   const end = text.indexOf('\n')
   const files = list(path, 20_000).parse(JSON.parse(text.slice(0, end)))
-  const lines = new Map<unknown, number>()
-  const last = new Map<string, unknown>()
+  const lastLines = new Map<unknown, number>()
+  const lastValues = new Map<string, unknown>()
   // A reviver of JSON.parse() would take three times as long.
   const restore = (block: Record<string, unknown>): unknown => {
     for (const key of Object.keys(block)) {
       const value = block[key]
-      if (value === null) block[key] = last.get(key)
+      if (value === null) block[key] = lastValues.get(key)
       else if (isMark(key)) {
         const [file, step, column] = value as [number, number, number]
         const kind = counting === 'by kind' && block.kind
-        const line = (lines.get(kind) ?? 0) + step
-        lines.set(kind, line)
+        const line = (lastLines.get(kind) ?? 0) + step
+        lastLines.set(kind, line)
         block[key] = { file: files[file], line, column, length: 0 }
       } else if (typeof value === 'object') restore(value as typeof block)
       // `null` only repeats plain values. If it repeated objects, a few bytes could unpack to millions of them.
-      else last.set(key, value)
+      else lastValues.set(key, value)
     }
     return block
   }

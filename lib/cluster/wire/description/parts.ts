@@ -54,32 +54,41 @@ export function packParts(model: DescribedModel): Parts {
     { ...block.sorryServer, ...block },
     ...block.realServers.flatMap(server => [server, ...server.checkers]),
   ])
-  const known = new Map<string, number>()
+  const indexes = new Map<string, number>()
   const keys = Object.keys(setting.shape)
-  const numbers = settings.map(setting => known.getOrInsert(JSON.stringify(setting, keys), known.size))
+  const numbers = settings.map(setting => indexes.getOrInsert(JSON.stringify(setting, keys), indexes.size))
   return {
     model: packBlocks(model, 'in order', keysOfOptionalParts),
     candidates: packBlocks(keepDeclared(candidatesSchema, { ...global, instances }), 'by kind'),
-    balancing: pack(`[[${[...known.keys()]}],[${numbers}]]`),
+    balancing: pack(`[[${[...indexes.keys()]}],[${numbers}]]`),
   }
 }
 
-/** Restores a model from its parts. Throws if a part is damaged, or belongs to another model. */
+/**
+ * Restores a model from its parts. Without `balancing`, it is marked `isAbridged`.
+ * Throws if a part is damaged, or belongs to another model.
+ */
 export function unpackParts(parts: Parts): DescribedModel {
   const plain = configurationSchema.parse(unpackBlocks(parts.model, 'in order'))
   const model = parts.candidates === undefined ? plain : addCandidates(plain, parts.candidates)
   return parts.balancing === undefined ? { ...model, isAbridged: true } : addBalancing(model, parts.balancing)
 }
 
+/**
+ * Adds the election settings. The priority and nopreempt come from the instance, and the trackers from their details (`conduct`).
+ */
 function addCandidates(model: DescribedModel, packed: string): DescribedModel {
   const { instances: added, ...global } = candidatesSchema.parse(unpackBlocks(packed, 'by kind'))
   if (added.length !== model.instances.length) throw new RangeError('the candidates are of another model')
   const instances = model.instances.map((instance, at) => {
     const { candidate, ...rest } = added[at] ?? {}
     if (candidate?.conduct === undefined) return { ...instance, ...rest }
-    const known = { priority: instance.priority.value, nopreempt: instance.nopreempt && (true as const) }
+    const fromInstance = {
+      priority: instance.priority.value,
+      nopreempt: instance.nopreempt && (true as const),
+    }
     const trackers = listTrackers(candidate.conduct.watches)
-    return { ...instance, ...rest, candidate: { ...known, ...candidate, trackers } }
+    return { ...instance, ...rest, candidate: { ...fromInstance, ...candidate, trackers } }
   })
   return { ...model, global: { ...model.global, ...global }, instances }
 }

@@ -1,4 +1,8 @@
-/** Compares two lists of settings. It serves to compare a host with its past, with another host, and with its files on disk. */
+/**
+ * Compares two lists of settings. It serves to compare a host with its past, with another host, and with its files on disk.
+ * A setting has a `name`, a `value` and perhaps a `block` of further ones.
+ * `label` tells it from others with its name, even after its value has changed. `shown` replaces the value in the output.
+ */
 import { checksumOfSecret, groupAlike, type Setting, withChecksum } from '@lvs/host/data'
 import { wordOfSetting } from './values.ts'
 
@@ -27,6 +31,7 @@ type KeyOf = (setting: Setting, side: Side) => string | undefined
 /**
  * Returns the differences of two lists of settings. A block that one side lacks is one difference.
  * Pass `hosts` only to compare two hosts. Settings with `isOwn`, such as a priority, are then skipped.
+ * It pairs the equal settings, then the similar ones, whose values and blocks it compares. The rest was removed or added.
  */
 export function compareSettings(
   before: readonly Setting[],
@@ -36,13 +41,15 @@ export function compareSettings(
 ): SettingDifference[] {
   const isCompared = ({ isOwn }: Setting): boolean => hosts === undefined || !isOwn
   const unpaired = { before: new Set(before.filter(isCompared)), after: new Set(after.filter(isCompared)) }
-  const neutral = (text: string, side: Side): string => (hosts ? hideIdentity(text, side, hosts) : text)
+  const withoutIdentity = (text: string, side: Side): string =>
+    hosts ? hideIdentity(text, side, hosts) : text
   const equal: Pair[] = takePairs(unpaired, formatSetting)
   const redacted: Pair[] = takeRedacted(unpaired)
-  // Pair the rest by ever weaker keys. The name alone does not pair an item of a list (`isItem`).
+  // Pair the rest by ever weaker keys: all but the block, the same without the names of the hosts, the label, and the name.
+  // The name alone does not pair an item of a list (`isItem`).
   const similar: Pair[] = [
-    ...takePairs(unpaired, formatSettingName),
-    ...takePairs(unpaired, (each, side) => neutral(formatSettingName(each), side)),
+    ...takePairs(unpaired, formatWithoutBlock),
+    ...takePairs(unpaired, (each, side) => withoutIdentity(formatWithoutBlock(each), side)),
     ...takePairs(unpaired, ({ name, label }) => label && `${name}\n${label}`),
     ...takePairs(unpaired, ({ name, isItem }) => (isItem ? undefined : name), 'only one'),
   ]
@@ -55,7 +62,8 @@ export function compareSettings(
   })
   const comparePair = ({ before: old, after: present }: Pair): SettingDifference[] => {
     const isSame: boolean =
-      old.value === present.value || neutral(old.value, 'before') === neutral(present.value, 'after')
+      old.value === present.value ||
+      withoutIdentity(old.value, 'before') === withoutIdentity(present.value, 'after')
     const inner: SettingDifference[] =
       (old.block ?? present.block)
         ? compareSettings(old.block ?? [], present.block ?? [], hosts, [...within, nameBlock(present)])
@@ -97,6 +105,7 @@ function takePairs(unpaired: Record<Side, Set<Setting>>, keyOf: KeyOf, demand?: 
 /**
  * Pairs two versions of the same line that differ only in how much of it they hide. A redacted value ends in `§CHECKSUM`.
  * Stored settings may show more of a line than is safe, and a difference would print that part.
+ * Each side takes a turn as the `redacted` one. A plain value of the other side is paired by the checksum that it would get.
  */
 function takeRedacted(unpaired: Record<Side, Set<Setting>>): Pair[] {
   return (['before', 'after'] as const).flatMap(redacted =>
@@ -107,12 +116,12 @@ function takeRedacted(unpaired: Record<Side, Set<Setting>>): Pair[] {
   )
 }
 
-function formatSettingName({ name, value, label = '' }: Setting): string {
+function formatWithoutBlock({ name, value, label = '' }: Setting): string {
   return `${name}\n${value}\n${label}`
 }
 
 function formatSetting(setting: Setting): string {
-  return `${formatSettingName(setting)}{${setting.block?.map(formatSetting).join() ?? ''}}`
+  return `${formatWithoutBlock(setting)}{${setting.block?.map(formatSetting).join() ?? ''}}`
 }
 
 /**
@@ -128,7 +137,10 @@ function nameBlock({ name, value, label }: Setting): string {
   return label ?? `${name} ${value}`.trim()
 }
 
-/** Replaces the names and addresses of the two hosts in a text by `(own)` and `(other)`, as seen from `side`. */
+/**
+ * Replaces the names and addresses of the two hosts in a text by `(own)` and `(other)`, as seen from `side`.
+ * A word of both stays.
+ */
 function hideIdentity(text: string, side: Side, hosts: Identities): string {
   const own: ReadonlySet<string> = hosts[side]
   const other: ReadonlySet<string> = hosts[side === 'before' ? 'after' : 'before']

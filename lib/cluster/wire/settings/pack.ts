@@ -26,12 +26,14 @@ type Row = readonly (string | number | undefined)[]
 
 /** The flags of a setting, in the order of their bits in a row. */
 const flags = ['isOwn', 'isItem', 'isOrdered', 'isOptional'] as const
+/** Limits for text from another host: the nesting of blocks, and the characters of a cell. */
 const maxDepth: number = 12
 const maxCellLength: number = 500
 
 /**
- * Packs a tree of settings, one row for each. Returns undefined above the size limit.
+ * Packs a tree of settings, one row for each: depth, name, value, label, flags, line, file, and perhaps `shown`.
  * To compress better, a row has the distance to the previous line number, and an empty file if that is the same.
+ * Returns undefined above the size limit.
  */
 export function packSettings(settings: readonly Setting[]): string | undefined {
   const rows: Row[] = []
@@ -61,6 +63,10 @@ export function packChanges(changes: readonly SettingChange[]): string | undefin
   )
 }
 
+/**
+ * Compresses rows, or returns undefined above the limits.
+ * A long cell is cut, and ends with a checksum, so that a change still shows.
+ */
 function packRows(rows: readonly Row[]): string | undefined {
   if (rows.length > clusterLimits.settings) return undefined
   const writeCell = (cell: Row[number] = ''): string | number => {
@@ -84,6 +90,7 @@ function packRows(rows: readonly Row[]): string | undefined {
  * Each result is undefined if its text is damaged, or beyond the limits.
  */
 export class Unpacker {
+  /** The rows and bytes that this snapshot may still unpack. A damaged text costs the bytes of the largest valid one. */
   #rows: number = clusterLimits.settingsOfSnapshot
   #bytes: number = 8 * clusterLimits.unpackedSettings
   readonly #known = new Map<string, Setting[] | undefined>()
@@ -123,6 +130,10 @@ function decompress(packed: string): string | undefined {
   }
 }
 
+/**
+ * Rebuilds the tree from the rows of `packSettings`. `enclosing` is the stack of open blocks.
+ * A setting without a distance has no place.
+ */
 function toSettings(rows: readonly string[][]): Setting[] {
   const top: Setting[] = []
   const enclosing: { block?: Setting[] }[] = [{ block: top }]
@@ -136,6 +147,7 @@ function toSettings(rows: readonly string[][]): Setting[] {
       ...{ name, value, shown, label: label || undefined, isOwn, isItem, isOrdered, isOptional },
       ...(distance && { file, line }),
     }
+    // Close the deeper blocks. An invalid depth cannot skip a level or exceed `maxDepth`.
     enclosing.length = Math.min(enclosing.length, maxDepth, 1 + (Number(depth) >>> 0))
     const parent = enclosing.at(-1) ?? {}
     parent.block ??= []
