@@ -2,6 +2,7 @@ import { globSync, readFileSync } from 'node:fs'
 import { defineConfig } from 'vitest/config'
 import { countLanes } from './test/lab/runner/pool.ts'
 import { noCache } from './test/support/binary.ts'
+import { longTests } from './test/support/long-tests.ts'
 import { tryOffline } from './test/support/offline.ts'
 import { TallyReporter } from './test/support/reporter.ts'
 import { LongestFirst } from './test/support/sequencer.ts'
@@ -45,25 +46,10 @@ const mocking: string[] = isolated.filter(path => contains(path, /\bvi\.(?:mock|
 /** `npm test` only runs a sample of the cases in these files, so the system tier runs them with all cases. */
 const sampled: string[] = files.filter(path => contains(path, /\b(?:takeSample|isSampling|testRecordings)\b/))
 
-/** These files need seconds of CPU time, or wait long for real servers. `npm test` leaves them to the system tier. */
-const long: string[] = [
-  'cluster/commands/init/services',
-  'cluster/commands/serve/nagios',
-  'cluster/description/ask-directors',
-  'cluster/pager/incidents',
-  'cluster/pager/news',
-  'cluster/predict/reload/predict',
-  'cluster/shared',
-  'cluster/slow-servers',
-  'cluster/websites',
-  'integration/binary/build',
-  'integration/traffic-replay/alarms',
-  'lab/fixes/chosen',
-  'lab/runner/follow',
-  'security/fuzz/fuzz',
-].map(name => `test/${name}.test.ts`)
+/** The files without a tier in their name that the system tier runs. */
+const sweeps: string[] = [...sampled, ...longTests]
 
-const omitted: string[] = process.env.TEST_SAMPLE === '1' ? [...notPlain, ...long] : notPlain
+const omitted: string[] = process.env.TEST_SAMPLE === '1' ? [...notPlain, ...longTests] : notPlain
 
 /** Node.js imports these files itself, and runs them faster than Vitest does. But `vi.mock` cannot replace them then. */
 const product = new RegExp(`^${RegExp.escape(import.meta.dirname)}/(?:lib|plugins)/`)
@@ -140,7 +126,7 @@ export default defineConfig({
         test: {
           name: 'system-sweeps',
           setupFiles: noResolver,
-          include: [...sampled, ...long],
+          include: sweeps,
           exclude: isolated,
           ...sharingProcesses,
         },
@@ -150,9 +136,19 @@ export default defineConfig({
         test: {
           name: 'system-sweeps-isolated',
           setupFiles: noResolver,
-          include: [...sampled, ...long].filter(path => isolated.includes(path)),
+          include: sweeps.filter(path => isolated.includes(path)),
+          exclude: mocking,
           ...mostlyWaiting,
           server: { deps: { external: [product, helpers] } },
+        },
+      },
+      {
+        extends: true as const,
+        test: {
+          name: 'system-sweeps-mocking',
+          setupFiles: noResolver,
+          include: sweeps.filter(path => mocking.includes(path)),
+          ...mostlyWaiting,
         },
       },
       {

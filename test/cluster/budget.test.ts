@@ -6,7 +6,7 @@ import { renderStatus } from '../../lib/cluster/commands/status/output/text.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { readSnapshot } from '../lab/runner/recorded.ts'
 import { openSnapshot } from '../lab/runner/snapshot-files.ts'
-import { bySweep, isSampling, takeSample } from '../support/sweep.ts'
+import { bySweep } from '../support/sweep.ts'
 import { withModel } from './diagnose.ts'
 import { loadRecordings, type Recording } from './laws/support/recordings.ts'
 import { ask } from './pager/support.ts'
@@ -41,10 +41,9 @@ function print(name: string, snapshot: Snapshot): Scene {
 describe('each recording', () => {
   let scenes: Scene[] = []
   beforeAll(() => {
-    scenes = takeSample(
-      recordings.filter((_, at) => at % bySweep(16, 1) === 0),
-      5,
-    ).map(({ name, text }) => print(name, openSnapshot(text)))
+    scenes = recordings
+      .filter((_, at) => at % bySweep(16, 1) === 0)
+      .map(({ name, text }) => print(name, openSnapshot(text)))
   }, 1_200_000)
 
   const isOk = ([first = '']: readonly string[]): boolean => /^(?:\S+ is )?OK\b/.test(first)
@@ -57,7 +56,7 @@ describe('each recording', () => {
     const hasStep = (mail: readonly string[]): boolean =>
       /(?:^|\. )(?:fix it|next step|first step|workaround)\b.*: /im.test(mail.slice(0, 3).join('\n'))
 
-    expect(mails.length).toBeGreaterThan(isSampling ? 2 : bySweep(20, 450))
+    expect(mails.length).toBeGreaterThan(bySweep(20, 450))
     expect(mails.filter(({ length }) => length > 6)).toEqual([])
     expect(mails.filter(mail => !hasStep(mail))).toEqual([])
     expect(mails.filter(mail => !mail.at(-1)?.startsWith('for the next check: '))).toEqual([])
@@ -101,7 +100,7 @@ describe('each recording', () => {
     const answers = scenes.flatMap(({ top, mails }) => [top, ...mails]).filter(isOk)
     const starts: string[] = answers.map(([first = '']) => first.split(/\. | \(/)[0] ?? '')
 
-    expect(answers.length).toBeGreaterThan(isSampling ? 15 : 100)
+    expect(answers.length).toBeGreaterThan(100)
     expect(starts.filter(each => /%|\b(?:fail(?:s|ed)?|errors|wait|slow|loss)\b/.test(each))).toEqual([])
     expect(answers.flat().filter(each => /^ *changed\b|earlier incident/.test(each))).toEqual([])
   })

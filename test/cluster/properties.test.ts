@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Problem } from '../../lib/cluster/model/problem.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
-import { bySweep, takeSample } from '../support/sweep.ts'
+import { bySweep } from '../support/sweep.ts'
 import { diagnose } from './diagnose.ts'
 import {
   anyNaming,
@@ -90,7 +90,7 @@ describe('each fault is one incident, which its cause leads', () => {
     )
   })
 
-  test.each(takeSample(faultNames, 4))('%s', async name => {
+  test.each(faultNames)('%s', async name => {
     await fc.assert(
       fc.asyncProperty(
         anyOutline(name),
@@ -101,12 +101,7 @@ describe('each fault is one incident, which its cause leads', () => {
     )
   })
 
-  test.each(
-    takeSample(
-      pairs.filter(names => listClosest(...names).length > 0),
-      8,
-    ),
-  )('%s, and %s', async (one, other) => {
+  test.each(pairs.filter(names => listClosest(...names).length > 0))('%s, and %s', async (one, other) => {
     for (const outline of listClosest(one, other)) await expectOneIncidentEach(outline, smallest)
   })
 

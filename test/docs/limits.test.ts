@@ -88,8 +88,8 @@ test.each<[row: string, ...values: (string | number)[]]>([
   ],
   [
     'results of an agent',
-    'cluster/wire/write-answer limit',
-    'cluster/agent/boot/answer limit',
+    'cluster/wire/write-answer maxBytes',
+    'cluster/agent/boot/answer maxBytes',
     clusterLimits.unpackedAnswer,
   ],
   [
@@ -104,7 +104,7 @@ test.each<[row: string, ...values: (string | number)[]]>([
     'cluster/wire/saved-snapshot maxPairs',
   ],
   ['the history', 'cluster/wire/history historyLimits', 'cluster/commands/status/history/find maxHistories'],
-  ['the site file', 'cluster/load/file/read-cluster siteLimit', 'objects/site/parse-site limits'],
+  ['the site file', 'cluster/load/file/read-cluster maxSiteBytes', 'objects/site/parse-site limits'],
   [
     'the file of `--extra-opts`',
     'plugin/options/extra-opts/section sizeLimit',

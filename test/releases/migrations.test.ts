@@ -120,6 +120,6 @@ test('only the migrations and the undo of old setups name a release', () => {
     path => release.test(readFileSync(join(root, path), 'utf8')),
   )
   expect(naming.toSorted()).toEqual(
-    ['host-start', 'plan-undo', 'undo-steps'].map(name => `cluster/commands/ssh/${name}.ts`),
+    ['host-start', 'undo-steps'].map(name => `cluster/commands/ssh/${name}.ts`),
   )
 })

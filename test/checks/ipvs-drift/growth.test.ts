@@ -3,7 +3,6 @@ import { check } from '../../../lib/checks/ipvs-drift/check.ts'
 import { run } from '../../../lib/plugin/run/run.ts'
 import { countSteps } from '../../support/count-steps.ts'
 import { makeHost } from '../../support/drift.ts'
-import { takeSample } from '../../support/sweep.ts'
 import { kernel, real, titles, virtual } from './situations.ts'
 
 // With this call, the file gets a process of its own, which countSteps() needs.
@@ -82,24 +81,21 @@ const shapes: Readonly<Record<string, (size: number) => readonly [config: string
   ],
 }
 
-test.each(takeSample(Object.entries(shapes), 13))(
-  'the work grows in proportion to the input: %s',
-  async (_, shape) => {
-    const measure = (size: number): Promise<number> => {
-      const [config, stdout] = shape(size)
-      const { argv, probes } = makeHost({
-        config,
-        files: { '/proc/net/ip_vs': titles },
-        commands: { 'ipvsadm -Sn': { stdout } },
-        answers: { [`${address(0)}:80`]: '', [`${address(1)}:80`]: '' },
-      })
-      return countSteps(async () => {
-        const words = [...argv, '--ipvsadm', '--per-service', '-t', '3']
-        const result = await run(check, words, new AbortController().signal, { probes, colour: false })
-        expect(result.stdout).toMatch(/^IPVS DRIFT (?:WARNING|CRITICAL)/)
-      })
-    }
-    const [small, large] = [await measure(100), await measure(800)]
-    expect(large / small).toBeLessThan(8.5)
-  },
-)
+test.each(Object.entries(shapes))('the work grows in proportion to the input: %s', async (_, shape) => {
+  const measure = (size: number): Promise<number> => {
+    const [config, stdout] = shape(size)
+    const { argv, probes } = makeHost({
+      config,
+      files: { '/proc/net/ip_vs': titles },
+      commands: { 'ipvsadm -Sn': { stdout } },
+      answers: { [`${address(0)}:80`]: '', [`${address(1)}:80`]: '' },
+    })
+    return countSteps(async () => {
+      const words = [...argv, '--ipvsadm', '--per-service', '-t', '3']
+      const result = await run(check, words, new AbortController().signal, { probes, colour: false })
+      expect(result.stdout).toMatch(/^IPVS DRIFT (?:WARNING|CRITICAL)/)
+    })
+  }
+  const [small, large] = [await measure(100), await measure(800)]
+  expect(large / small).toBeLessThan(8.5)
+})

@@ -3,7 +3,7 @@
 
 import fc from 'fast-check'
 import { beforeAll, expect, test } from 'vitest'
-import { bySweep, isSampling } from '../../support/sweep.ts'
+import { bySweep } from '../../support/sweep.ts'
 import { lostSources } from './1-lost-sources.ts'
 import { independentFaults } from './2-independent-faults.ts'
 import { ownEvidence } from './3-own-evidence.ts'
@@ -40,7 +40,7 @@ test.each(laws.map(law => [law.title, law] as const))('law %s', (_, law) => {
   const violations: string = describeViolations(own)
   if (violations !== '') expect.fail(violations)
   expect(own.length, 'trials').toBeGreaterThan(0)
-  if (isSampling || RECORDING !== undefined) return
+  if (RECORDING !== undefined) return
   for (const [kind, [inSample, inAll]] of Object.entries(law.minTrials)) {
     const { length } = own.filter(each => each.kind.startsWith(kind))
     expect.soft(length, `trials of "${kind}"`).toBeGreaterThanOrEqual(isSample ? inSample : inAll)

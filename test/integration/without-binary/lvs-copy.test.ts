@@ -8,7 +8,7 @@ import { startDeadline } from '../../../lib/plugin/run/clock.ts'
 import { applyHabit, harmless, mistakes } from '../../checks/habits/habits.ts'
 import { real, virtual, web } from '../../checks/ipvs-drift/situations.ts'
 import { type Run, runProgram } from '../../support/binary.ts'
-import { bySweep, takeSample } from '../../support/sweep.ts'
+import { bySweep } from '../../support/sweep.ts'
 import { awks, type Director, extractConfig, makeDirector, project, savedTable } from './director.ts'
 
 /** Keys with places in the file, or with details of health checks that check_ipvs_drift does not compare. */
@@ -115,7 +115,7 @@ virtual_server 192.0.2.10 $PORT { ! SECRET
 }
 `
 
-describe.each(takeSample(awks, 4))('lvs-copy with %s', awk => {
+describe.each(awks)('lvs-copy with %s', awk => {
   test.each([
     ['LF', withSecrets],
     ['CRLF', withSecrets.replaceAll('\n', '\r\n')],
@@ -222,11 +222,7 @@ describe('lvs-copy', () => {
   })
 })
 
-const sample = <Item>(items: readonly Item[]): Item[] =>
-  takeSample(
-    items.filter((_, at) => at % bySweep(8, 1) === 0),
-    4,
-  )
+const sample = <Item>(items: readonly Item[]): Item[] => items.filter((_, at) => at % bySweep(8, 1) === 0)
 
 describe.each(bySweep(awks.slice(0, 1), awks))('the copy of %s', awk => {
   const configs: string[] = globSync(

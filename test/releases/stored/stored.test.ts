@@ -42,7 +42,6 @@ import { makeManualDeadline } from '../../support/deadline.ts'
 import { checks } from '../../support/plan.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
 import { askKey } from '../../support/restricted-key.ts'
-import { takeSample } from '../../support/sweep.ts'
 import { makeDirectory } from '../../support/temporary.ts'
 import { listReleasesSince, readFiles } from '../fixtures.ts'
 import { listNames } from '../object-names.ts'
@@ -147,7 +146,7 @@ describe.each(releasesWith('pager.json'))('the memory of the pager of %s', relea
     ]))
 })
 
-describe.each(takeSample(releasesWith('store'), 4))('a monitoring host of %s', release => {
+describe.each(releasesWith('store'))('a monitoring host of %s', release => {
   test.each(['nagios', 'icinga2'] as const)(
     'generates its files for %s and ssh again from the stored descriptions, and every name stays',
     async format => {
@@ -188,7 +187,7 @@ describe.each(takeSample(releasesWith('store'), 4))('a monitoring host of %s', r
   })
 })
 
-describe.each(takeSample(releasesWith('looks'), 4))('%s', release => {
+describe.each(releasesWith('looks'))('%s', release => {
   test.each(Object.entries(stages))(
     'its saved snapshot of the stage %s gives the same answer',
     async (stage, ports) => {

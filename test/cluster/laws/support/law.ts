@@ -1,7 +1,6 @@
 /** Runs laws over the recordings, and reports their violations. */
 
 import { openSnapshot } from '../../../lab/runner/snapshot-files.ts'
-import { takeSample } from '../../../support/sweep.ts'
 import { Dice } from './dice.ts'
 import { Output } from './output.ts'
 import { loadRecordings, type Recording } from './recordings.ts'
@@ -58,7 +57,7 @@ export async function tryLaws(
   const recordings: Recording[] = loadRecordings()
   const selected: Recording[] = recordings.filter(({ name }) => name.startsWith(prefix))
   const results: Result[] = []
-  const sample = new Set(isSample ? takeSample([...chooseRecordings(selected, laws, seed)], 4) : selected)
+  const sample = new Set(isSample ? chooseRecordings(selected, laws, seed) : selected)
   const missing: string[] = laws
     .flatMap(({ always = [] }) => always)
     .filter(name => !recordings.some(recording => recording.name === name))

@@ -1,0 +1,62 @@
+/**
+ * The files that `npm test` leaves to the system tier. Each needs seconds of CPU time, or waits long for real servers.
+ * Other files of `npm test` run nearly all the code that these run.
+ */
+export const longTests: readonly string[] = [
+  // Random, statistical or very large cases.
+  'checks/contract/triggers/triggers',
+  'checks/ipvs-drift/growth',
+  'checks/keepalived-config/rollout',
+  'cluster/budget',
+  'cluster/commands/objects/classic/second-day',
+  'cluster/commands/status/page',
+  'cluster/description/description',
+  'cluster/laws/laws',
+  'cluster/properties',
+  'host/keepalived-conf/parse',
+  'security/fuzz/fuzz',
+  'security/hostile/stated-limits',
+  'security/secrets/planted',
+  // Many check runs in a row.
+  'cluster/lost-sources',
+  'cluster/one-model',
+  'cluster/pager/incidents',
+  'cluster/pager/lost-state',
+  'cluster/pager/news',
+  'cluster/predict/reload/predict',
+  'integration/traffic-replay/alarms',
+  'integration/traffic-replay/vanished',
+  // The files of earlier releases.
+  'releases/hosts/setup',
+  'releases/hosts/stores',
+  'releases/state-directory',
+  'releases/stored/stored',
+  'releases/upgrade',
+  // Real servers, and other processes.
+  'checks/runtime/main',
+  'checks/vip-service/http/compressed',
+  'checks/vip-service/tls/all-certificates',
+  'cluster/commands/init/services',
+  'cluster/commands/objects/publish/interrupted',
+  'cluster/commands/serve/nagios',
+  'cluster/commands/setup/discover',
+  'cluster/description/ask-directors',
+  'cluster/shared',
+  'cluster/slow-servers',
+  'cluster/websites',
+  'integration/binary/build',
+  'integration/binary/demo',
+  'integration/binary/ipvs-drift',
+  'integration/packages/options',
+  'integration/packages/release',
+  'integration/without-binary/by-ssh',
+  'integration/without-binary/lvs-copy',
+  'plugin/readme',
+  'scripts/quick',
+  'scripts/warm-up',
+  // The tools of the lab.
+  'lab/fixes/chosen',
+  'lab/runner/follow',
+  'lab/traffic/traffic',
+  'scenarios/known-misses',
+].map(name => `test/${name}.test.ts`)
