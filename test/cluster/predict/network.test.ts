@@ -86,6 +86,7 @@ describe('the network of the standby differs', () => {
     ['DR', {}, { filter: ban }, 'UNKNOWN'],
     ['DR', { filter: ban }, {}, 'OK'],
     ['DR', {}, { filter: '-A INPUT -p tcp --dport 22 -j DROP' }, 'OK'],
+    ['DR', {}, { filter: '-A INPUT -p tcp -m tcp --sport 1024 --dport 80 -j DROP' }, 'UNKNOWN'],
     ['DR', {}, { filter: '-A FORWARD -d 203.0.113.0/24 -j DROP' }, 'OK'],
     ['NAT', {}, { filter: '-A FORWARD -d 203.0.113.0/24 -j DROP' }, 'UNKNOWN'],
   ])('%s with %j on the owner and %j on the standby is %s', async (method, holder, standby, state) => {

@@ -206,7 +206,7 @@ async function makeObjects(
     nameInCache(options, site.cluster, system),
     program.probes,
   )
-  await savedCommand.save(writeCommand(system, options, clusterOptions))
+  await savedCommand.save(writeCommand(word, options, clusterOptions))
   const note: string = savedCommand.failure
     ? `note: alarms cannot show this command: ${savedCommand.failure.text}\n`
     : ''
@@ -214,7 +214,7 @@ async function makeObjects(
 }
 
 /** Returns the command line of this run, which a service prints when the objects must be generated again. */
-function writeCommand(format: Format, options: ObjectsOptions, clusterOptions: CheckCall['options']): string {
+function writeCommand(format: string, options: ObjectsOptions, clusterOptions: CheckCall['options']): string {
   const { out = '', main, monitoring, system } = options
   const all = {
     ...clusterOptions,

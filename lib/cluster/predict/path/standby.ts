@@ -298,8 +298,9 @@ function mayMatch(
     if (rule === undefined || (isMarked && rule.includes('-j MARK'))) return false
     // A negated match may apply to anything.
     if (rule.includes('!')) return true
-    const [, port] = /[ds]port (\d+)(?: |$)/.exec(rule) ?? []
-    const isOtherPort: boolean = port !== undefined && ports.length > 0 && !ports.includes(Number(port))
+    const named: string[] = rule.match(/(?<=[ds]port )\d+(?= |$)/g) ?? []
+    const isOtherPort: boolean =
+      named.length > 0 && ports.length > 0 && !named.some(port => ports.includes(Number(port)))
     return !isOtherPort && !/(?:-p|protocol) (?:vrrp|112|ah|igmp)\b/.test(rule)
   })
 }

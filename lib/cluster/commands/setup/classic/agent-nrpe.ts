@@ -197,7 +197,9 @@ export function listReleases(host: NrpeHost, lines: readonly NrpeLine[]): string
     if (needed.includes(address)) return []
     const line: NrpeLine | undefined = host.lines.findLast(
       each =>
-        each.path === path && /^\s*allowed_hosts=/.test(each.content) && each.content.includes(`,${address}`),
+        each.path === path &&
+        /^\s*allowed_hosts=/.test(each.content) &&
+        each.content.split(/[,\s]/).includes(address),
     )
     const script = String.raw`${line?.number}s#,${address.replaceAll('.', '\\.')}(,|\s|$)#\1#`
     const title = `remove ${address} from allowed_hosts in ${path}`
