@@ -10,7 +10,7 @@ import { setupOptions } from '../../lib/cluster/commands/setup/options.ts'
 import { sshSetupOptions } from '../../lib/cluster/commands/ssh/options.ts'
 import { tryScriptOptions } from '../../lib/cluster/commands/try-script/options.ts'
 import { whatIfOptions } from '../../lib/cluster/commands/what-if/options.ts'
-import { statusOptions } from '../../lib/cluster/load/options/options.ts'
+import { statusOptions } from '../../lib/cluster/load/options/status-options.ts'
 import { commonOptionsBeside } from '../../lib/plugin/options/common.ts'
 import type { Option, OptionTable } from '../../lib/plugin/options/option.ts'
 

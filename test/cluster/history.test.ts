@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { LocalDirectorFacts } from '../../lib/checks/lvs-director/facts.ts'
 import { summarizeDirectorLog } from '../../lib/checks/lvs-director/log/gather.ts'
-import { describePast } from '../../lib/cluster/agent/history.ts'
+import { describePast } from '../../lib/cluster/agent/instance-past.ts'
 import type { Report } from '../../lib/cluster/wire/report.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { success } from '../../lib/host/probes/outcome.ts'

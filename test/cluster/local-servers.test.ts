@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { compareModels } from '../../lib/checks/keepalived-config/pair/gather/compare.ts'
 import { check } from '../../lib/cluster/checks/lvs-cluster.ts'
-import { narrowModel } from '../../lib/cluster/collect/survey.ts'
+import { narrowModel } from '../../lib/cluster/collect/narrow-model.ts'
 import { makeClusterPlan } from '../../lib/cluster/load/plan/make-cluster-plan.ts'
 import { type Cluster, makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { predictFailure, predictFailures } from '../../lib/cluster/predict/failures.ts'

@@ -1,5 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { compareFailovers, compareWeights } from '../../lib/checks/keepalived-config/pair/gather/gather.ts'
+import {
+  compareFailovers,
+  compareWeights,
+} from '../../lib/checks/keepalived-config/pair/gather/failover-flaws.ts'
 import { simulateSingleFailures } from '../../lib/checks/keepalived-config/pair/gather/simulate-failures.ts'
 import { check } from '../../lib/cluster/checks/lvs-failover.ts'
 import { describeReason } from '../../lib/cluster/commands/status/output/data.ts'

@@ -18,13 +18,9 @@ import { findLosses } from '#shared/kernel/losses.ts'
 import { findStartTime } from '#shared/loaded-config/config-loaded.ts'
 import { lacksKeepalived } from '#shared/other-servers/find.ts'
 import { readSettled } from '#shared/read-settled.ts'
-import {
-  findOriginal,
-  findOtherConfig,
-  gatherExpected,
-  gatherWithoutKeepalived,
-} from './daemon/gather/expected.ts'
+import { gatherExpected, gatherWithoutKeepalived } from './daemon/gather/expected.ts'
 import { findNamespace, findTable } from './daemon/gather/namespace.ts'
+import { findOriginal, findOtherConfig } from './daemon/gather/other-configs.ts'
 import { findSecondKeepalived } from './daemon/gather/second-keepalived.ts'
 import type { LocalDirectorFacts } from './facts.ts'
 import { selectFirewall, usesIpv6 } from './firewall/gather/gather.ts'
@@ -43,7 +39,8 @@ import { readArpIgnore, readVmacs } from './path/gather/settings.ts'
 import { findStoppedPrograms, findStuckInstances, pingVipsElsewhere } from './roles/gather/log-errors.ts'
 import { gatherOwnVips, gatherRoles } from './roles/gather/roles.ts'
 import { probeAdvertSenders } from './roles/gather/senders.ts'
-import { addRunningFacts, renameVmacs } from './running/gather.ts'
+import { addRunningFacts } from './running/gather.ts'
+import { renameVmacs } from './running/vmac-names.ts'
 import { countServers } from './sentences.ts'
 
 /** The milliseconds that keepalived needs to end. */

@@ -1,38 +1,17 @@
 /** Runs all checks of a cluster's plan in parallel, and repeats those that a failover has made outdated. */
 
-import {
-  continueTraffic,
-  keyOfServer,
-  listByServer,
-  loadTraffic,
-  roundSeconds,
-  type ServerTraffic,
-  slowMs,
-  type TimeBucket,
-} from '@lvs/balancers/traffic'
-import { failedToConnect, type ServiceAttempt, type ServiceFacts } from '@lvs/checks/facts'
-import { describeTarget } from '@lvs/checks/runtime'
-import { formatEndpoint } from '@lvs/host/addresses'
-import { handleEvents, type Probes, pause, Semaphore, waitAtMost, waitUntilIdle } from '@lvs/host/probes'
-import type { DirectResult, Target } from '@lvs/host/requests'
-import { type CheckCall, type Checks, checkOf, commandOf } from '@lvs/objects/plan'
-import { limitWaiting, readCall, type Timer } from '@lvs/plugin/runner'
+import { handleEvents, pause, Semaphore, waitUntilIdle } from '@lvs/host/probes'
 import { uniq } from 'es-toolkit/array'
 import { runInTurns } from '#agent/concurrency.ts'
-import { type CheckRun, runCheck, secondsLeft, type UntimedSnapshot } from '#agent/run-check.ts'
+import { secondsLeft, type UntimedSnapshot } from '#agent/run-check.ts'
 import { hasTimedService } from '#load/file/site-options.ts'
-import { agentCommands, agentWords } from '#load/options/agent-commands.ts'
 import { AddressIndex } from '#load/plan/address-index.ts'
 import type { ClusterHost, ClusterPlan } from '#load/plan/cluster-plan.ts'
 import { nameOf } from '#load/plan/plan-layout.ts'
-import { hasTrait } from '#rules/rule-index.ts'
-import type { HostView } from '#wire/answer.ts'
 import type { Layout, VirtualService } from '#wire/layout.ts'
-import { readAnswer } from '#wire/read-answer.ts'
 import type { Report } from '#wire/report.ts'
-import type { DirectAnswer } from '#wire/snapshot.ts'
 import type { AgentContext, AgentResults } from './agents.ts'
-import { nameInCache } from './cluster-keys.ts'
+import { askDirectly, askThroughAgents } from './direct-requests.ts'
 import {
   awaitFloating,
   matchInterrupted,
@@ -42,7 +21,7 @@ import {
 } from './failover.ts'
 import { type RunningChecks, watchNeighbours } from './neighbours.ts'
 import { listTasks, type Task } from './plan-tasks.ts'
-import { callAgent } from './transport.ts'
+import { timeSlowServers } from './slow-servers.ts'
 
 /** Milliseconds in which a healthy service responds, not counting those in which this process is busy. */
 const healthyResponseMs = 1_000
@@ -207,185 +186,4 @@ function findSuspects(heard: readonly AgentResults[], index: AddressIndex): stri
 
 function listHosts(service: VirtualService | undefined, index: AddressIndex): string[] {
   return service === undefined ? [] : [service.vip ?? [], index.serversOf(service)].flat()
-}
-
-/** A real server seems slow if it needs so many times as long as the quickest one of its service. */
-const slowFactor: number = 10
-/** Limits the services that are measured again, because one slow host may be behind many of them. */
-const maxServices: number = 5
-/** Seconds that the rest of the run needs. */
-const reservedSeconds: number = 3
-
-/**
- * Sends two more test requests to the real servers of each service in which one seems slow, since one response proves nothing.
- * Returns these times, joined with the saved ones of earlier runs. `heard` has the results of the tasks, in their order.
- */
-export async function timeSlowServers(
-  tasks: readonly Task[],
-  heard: readonly AgentResults[],
-  { vips }: Layout,
-  index: AddressIndex,
-  { options, probes, deadline }: AgentContext,
-): Promise<ServerTraffic[] | undefined> {
-  const asked = tasks.flatMap(({ about, sample }, at) => {
-    const [report] = heard[at]?.reports ?? []
-    const key: string | undefined = about && index.serviceOf(about)?.key
-    const first: DirectResult[] = listAnswers(report)
-    return key === undefined || sample === undefined || first.length < 2 ? [] : { key, sample, first }
-  })
-  if (asked.length === 0) return undefined
-  const began: number = deadline.elapsed()
-  const repeated = asked
-    .filter(({ first }) => isSuspicious(first, secondsLeft(deadline) - reservedSeconds))
-    .slice(0, maxServices)
-    .map(async ({ key, sample, first }) => {
-      const later: DirectResult[] = (await Promise.all([sample(), sample()])).flatMap(listAnswers)
-      const seconds: number = roundSeconds((deadline.elapsed() - began) / 1000)
-      const byServer = Map.groupBy([...first, ...later], result =>
-        formatEndpoint(result.address, result.port),
-      )
-      return [...byServer].map(([server, own]) => [keyOfServer(key, server), [sumUp(own, seconds)]] as const)
-    })
-  const buckets = new Map((await Promise.all(repeated)).flat())
-  const saved = await loadTraffic(nameInCache(options, 'own', vips.toSorted()[0]), probes, deadline)
-  if (saved.subjects.size + buckets.size === 0) return undefined
-  const news = { source: 'own requests', time: deadline.today(), buckets } as const
-  return listByServer(await continueTraffic(saved, news))
-}
-
-/** Returns the real servers that have responded. `isUnconfirmed`: a datagram needed no response, so there is no time. */
-function listAnswers(report: Pick<Report, 'observed'> | undefined): DirectResult[] {
-  const [request] = report?.observed?.requests ?? []
-  return request?.isUnconfirmed ? [] : (request?.servers.filter(({ answers }) => answers) ?? [])
-}
-
-/** True if one server is slow, both absolutely (`slowMs`) and beside the quickest, and another request would end in time. */
-function isSuspicious(answers: readonly DirectResult[], maxSeconds: number): boolean {
-  const times: number[] = answers.map(({ seconds = 0 }) => seconds)
-  const min: number = Math.max(slowMs / 1000, slowFactor * Math.min(...times))
-  return times.some(time => time >= min) && Math.max(...times) < maxSeconds
-}
-
-/** Summarizes the responses of one server. The quickest counts, so a server is only slow if all its responses are. */
-function sumUp(answers: readonly DirectResult[], seconds: number): TimeBucket {
-  const ms: number = Math.round(1000 * Math.min(...answers.map(answer => answer.seconds ?? 0)))
-  return { age: 0, seconds, requests: answers.length, failed: 0, ms }
-}
-
-/** Milliseconds for a connection. The kernel repeats a lost SYN after one second. */
-const connectMs = 1_300
-/** How often a failing request is sent. A proxy with one broken backend fails now and then, so only a repeated error counts. */
-const tries = 3
-
-/** A request to one director, with its command line. */
-type DirectCall = Pick<DirectAnswer, 'host' | 'key'> & { readonly words: readonly string[] }
-
-/** Sends the test request of each VIP to the own addresses of the directors. A request without a connection has no result. */
-async function askDirectly(
-  hosts: readonly ClusterHost[],
-  checks: Checks,
-  context: AgentContext,
-): Promise<DirectAnswer[]> {
-  const all = hosts.flatMap(({ name: host, local }) =>
-    (local?.requests ?? []).map(
-      ({ key, call }): DirectCall => ({ host, key, words: commandOf(call, checks) }),
-    ),
-  )
-  const answers = await runInTurns(all, call => context.once([call], () => askUntilSure(call, context)))
-  return answers.flatMap(answer => answer ?? [])
-}
-
-/** Repeats a request while it fails quickly, and returns the last response. undefined if a try gets no connection. */
-async function askUntilSure(question: DirectCall, context: AgentContext): Promise<DirectAnswer | undefined> {
-  let answer: DirectAnswer | undefined
-  for (let tried = 0; tried < tries; tried++) {
-    const began = context.deadline.elapsed()
-    const checked = await runUnlessFiltered(question, context)
-    const attempts = (checked?.facts as ServiceFacts<ServiceAttempt> | undefined)?.vip ?? []
-    if (checked === undefined || attempts.every(failedToConnect)) return undefined
-    answer = toAnswer(question, checked.report, 'monitoring host', context)
-    if (answer?.problem === undefined || context.deadline.elapsed() - began > connectMs) break
-  }
-  return answer
-}
-
-/** Runs a check, but returns undefined early if no connection opens: a firewall may open the port only for the VIP. */
-function runUnlessFiltered(
-  { host, key, words }: DirectCall,
-  context: AgentContext,
-): Promise<CheckRun | undefined> {
-  // UDP has no connection that could show an open port.
-  if (key.startsWith('UDP ')) return waitAtMost(connectMs, runCheck(words, context, host))
-  const { promise: filtered, resolve } = Promise.withResolvers<undefined>()
-  let timer: Timer | undefined
-  const watch = <Request extends { readonly target: Target }>(request: Request): Request => {
-    timer ??= limitWaiting(connectMs, () => resolve(undefined))
-    return { ...request, target: { ...request.target, onOpen: timer.stop } }
-  }
-  const probes: Probes = {
-    ...context.probes,
-    tcp: (request, deadline) => context.probes.tcp(watch(request), deadline),
-    http: (request, deadline) => context.probes.http(watch(request), deadline),
-  }
-  return Promise.race([runCheck(words, { ...context, probes }, host), filtered])
-}
-
-/** Lets each agent test the services that listen on all addresses (`open`), but have given no response to askDirectly(). */
-async function askThroughAgents(
-  hosts: readonly ClusterHost[],
-  views: readonly HostView[],
-  answered: readonly DirectAnswer[],
-  checks: Checks,
-  context: AgentContext,
-): Promise<DirectAnswer[]> {
-  const answers = await runInTurns(hosts, async ({ name, address, local }) => {
-    const { services = [] } = views.find(({ host }) => host === name) ?? {}
-    const isMissing = (key: string): boolean =>
-      services.some(service => service.key === key && service.socket === 'open') &&
-      !answered.some(each => each.host === name && each.key === key)
-    const missing = (local?.requests ?? []).flatMap(({ key, agentCall: call }) =>
-      call !== undefined && isMissing(key) ? { key, call } : [],
-    )
-    if (missing.length === 0) return []
-    const calls = missing.map(({ call }) => commandOf(call, checks))
-    const words = (seconds: number) => agentWords(calls, seconds)
-    const run = await context.once([name, address, calls], () =>
-      callAgent({ name, address }, { command: agentCommands.requests, words }, readAnswer, context),
-    )
-    return missing.flatMap(({ key, call }) => {
-      // NRPE runs the requests of its file, which may be others.
-      const target = targetOf(call, checks)
-      const report = run.ok ? run.value.reports.find(one => one.target === target) : undefined
-      // An agent does not show whether it had a connection, so the rules of its problems must show that.
-      const hasConnected = report?.problems.every(({ rule }) => !hasTrait(rule, 'no connection'))
-      return (report && hasConnected && toAnswer({ host: name, key }, report, 'agent', context)) || []
-    })
-  })
-  return answers.flat()
-}
-
-function targetOf(call: CheckCall, checks: Checks): string | undefined {
-  const read = readCall(checkOf(call, checks), commandOf(call, checks).slice(1))
-  return 'exitCode' in read ? undefined : describeTarget(read)
-}
-
-/** Converts the report of a test request to one director. `clients: 'nothing yet'` marks a problem that is only a risk. */
-function toAnswer(
-  { host, key }: Pick<DirectAnswer, 'host' | 'key'>,
-  { state, problems: all, certificateEnd, observed }: Omit<Report, 'host'>,
-  from: DirectAnswer['from'],
-  { deadline }: AgentContext,
-): DirectAnswer | undefined {
-  if (state === 'UNKNOWN') return undefined
-  const [database] = observed?.databases ?? []
-  const seen = { ...(certificateEnd && { certificateEnd }), ...(database && { database }) }
-  const heard = { host, key, from, time: deadline.today(), ...seen }
-  // A problem that a database reports about itself is the same on each path, so it says nothing about this director.
-  const problems = all.filter(({ rule }) => !hasTrait(rule, 'of database'))
-  // A certificate that is about to expire must not hide a wrong answer.
-  const problem = problems.find(({ clients }) => clients !== 'nothing yet') ?? problems[0]
-  if (problem === undefined) return heard
-  const { rule, values, text, clients } = problem
-  const symptom = `${values?.symptom ?? text}`
-  return { ...heard, problem: { rule, symptom, doesHurt: clients !== 'nothing yet' } }
 }

@@ -6,12 +6,10 @@ import { type Event, isSameTracker, keyOfTracker, listWatches } from '@lvs/host/
 import type { Gap } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
-import type { Director } from '#model/parts.ts'
 import type { Concern } from '#model/problem.ts'
 import { findSimulated } from './moves.ts'
 import type { SimulatedPrediction } from './prediction.ts'
-import { cannotPredict, describeUnknownVipOwner, unpredictable } from './sentences.ts'
-import type { ServerOrHost } from './services/subjects.ts'
+import { describeUnknownVipOwner, unpredictable } from './sentences.ts'
 
 /**
  * Predicts the events with `play`, and again if the failure of a script must be simulated as a stop of keepalived.
@@ -141,31 +139,4 @@ function doubtStay(concern: Concern, script: string): Concern {
     ].map(elsewhere),
     isByDesign: true,
   }
-}
-
-/**
- * Returns a doubt if a vrrp_script of each director may test this server. Its loss may then take the VIPs from all of them.
- * `tested` are the addresses that the scripts name, and a script that the agent may not read may name any.
- * A server that is a director itself gets no doubt.
- */
-export function doubtScripts(
-  { directors, settings, findDirector }: Cluster,
-  server: ServerOrHost,
-): Concern[] {
-  const namesServer = ({ name }: Director): boolean =>
-    settings.of(name).sections.some(({ tested }) => tested?.some(each => server.addresses.includes(each)))
-  const mayNameServer = (director: Director): boolean =>
-    namesServer(director) ||
-    settings.of(director.name).sections.some(({ hasUnreadScript }) => hasUnreadScript)
-  if (findDirector(server.host ?? server.name) || directors.length === 0 || !directors.every(mayNameServer))
-    return []
-  const unread: Director | undefined = directors.find(director => !namesServer(director))
-  if (unread !== undefined) {
-    const doubt: string = `the agent of ${unread.name} may not read a vrrp_script, which may test ${server.name}`
-    const allow = fix('Let the agent read the script, and let only root change it')
-    return [cannotPredict(doubt, [allow], { isByDesign: true })]
-  }
-  const because: string = `a vrrp_script names ${server.name}, so it may fail on all directors`
-  const action = fix('Let the script test only the director itself')
-  return [cannotPredict(because, [action], { isByDesign: true })]
 }

@@ -3,7 +3,8 @@
 export { addAddress, listWords } from '../boot/parse/commands.ts'
 export { unknown } from '../boot/parse/expand-word.ts'
 export { type BootFileLine, listLines } from '../boot/parse/lines.ts'
-export { joinSavedIptables, parseSavedNft } from '../boot/parse/saved-rules.ts'
+export { parseSavedNft } from '../boot/parse/saved-nft.ts'
+export { joinSavedIptables } from '../boot/parse/saved-rules.ts'
 export {
   findAssignment,
   readNumbers,

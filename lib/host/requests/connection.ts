@@ -31,7 +31,8 @@ const tlsBytes = 80_000
 async function connectTo(address: string, target: Target, deadline: Deadline): Promise<Outcome<Connection>> {
   if (target.tls === undefined) return openSocket(address, target, deadline)
   // Loading TLS and its roots takes longer than most answers: do it before the connection is open.
-  const { prepareTlsContext, upgradeToTls, systemRoots } = await import('./tls.ts')
+  const { prepareTlsContext, upgradeToTls } = await import('./tls.ts')
+  const { systemRoots } = await import('./certificate-chain.ts')
   countGarbage(tlsBytes)
   let request = target.tls
   for (;;) {

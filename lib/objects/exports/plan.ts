@@ -34,7 +34,6 @@ export {
   listVirtualServices,
   type NamedDirector,
   nameDirectors,
-  objectName,
   serversOf,
   vipsOf,
 } from '../plan/directors.ts'
@@ -53,6 +52,7 @@ export { listRealServers, listVips, type RealServerHost } from '../plan/hosts.ts
 export { toLocalService } from '../plan/local-services.ts'
 export { completeService, makePlan, nameClusterHost } from '../plan/make-plan.ts'
 export { refuseUnknownPreferences, refuseUnknownScripts } from '../plan/mismatches.ts'
+export { objectName } from '../plan/object-names.ts'
 export { findHostName, findOffer } from '../plan/offer.ts'
 export { writeDirector } from '../plan/owners.ts'
 export type { Advice, Plan, PlanHost, PlanService } from '../plan/plan.ts'

@@ -16,7 +16,6 @@ import {
   hasOnlyCopies,
   listVirtualServices,
   nameDirectors,
-  objectName,
 } from './directors.ts'
 import { findWhyUnasked, isDnsOrUdpCall, protocolOf, refuseOtherProtocol } from './dns-udp-calls.ts'
 import { withFirewall } from './firewall.ts'
@@ -40,6 +39,7 @@ import {
 } from './hosts.ts'
 import { joinMarkEntries, listUnbalanced } from './local-services.ts'
 import { findMismatches, findOverridden } from './mismatches.ts'
+import { objectName } from './object-names.ts'
 import { findOffer } from './offer.ts'
 import type { Advice, Plan, PlanGroup, PlanHost, PlanService } from './plan.ts'
 import { indexModels } from './real-server-calls.ts'

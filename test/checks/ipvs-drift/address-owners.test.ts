@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { findOwners } from '../../../lib/checks/ipvs-drift/health/gather/address-owners.ts'
 import type { RepeatedCheckResult } from '../../../lib/checks/ipvs-drift/health/gather/contradiction.ts'
-import { findOwners } from '../../../lib/checks/ipvs-drift/health/gather/repeat-checks.ts'
 import { success } from '../../../lib/host/probes/outcome.ts'
 import type { Deadline } from '../../../lib/plugin/run/deadline.ts'
 import { deafProbes } from '../../support/probes.ts'

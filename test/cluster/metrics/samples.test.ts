@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { makeCluster } from '../../../lib/cluster/model/cluster.ts'
-import { listTakeovers } from '../../../lib/cluster/report/measurements.ts'
 import { listIpvsSamples } from '../../../lib/cluster/report/metrics/samples.ts'
+import { listTakeovers } from '../../../lib/cluster/report/takeovers.ts'
 import type { VirtualService } from '../../../lib/cluster/wire/layout.ts'
 import type { Report } from '../../../lib/cluster/wire/report.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'

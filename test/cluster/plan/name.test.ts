@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { nameBytes, objectName } from '../../../lib/objects/plan/directors.ts'
+import { nameBytes, objectName } from '../../../lib/objects/plan/object-names.ts'
 import { anyCharacter } from '../../support/any-character.ts'
 
 test.each([

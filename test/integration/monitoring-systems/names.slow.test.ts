@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { Semaphore } from '../../../lib/host/probes/semaphore.ts'
-import { objectName } from '../../../lib/objects/plan/directors.ts'
+import { objectName } from '../../../lib/objects/plan/object-names.ts'
 import { icingaString } from '../../../lib/objects/write/escape.ts'
 import { need } from '../../support/need.ts'
 import { startIcinga, verifyIcinga } from './icinga.ts'

@@ -18,7 +18,7 @@ import { addLoaded, openOwnSettings } from '../../../lib/cluster/agent/settings/
 import { check } from '../../../lib/cluster/checks/lvs-cluster.ts'
 import { loadOccurrences } from '../../../lib/cluster/collect/occurrences.ts'
 import { findReplicas } from '../../../lib/cluster/collect/replicas.ts'
-import { timeSlowServers } from '../../../lib/cluster/collect/run-plan.ts'
+import { timeSlowServers } from '../../../lib/cluster/collect/slow-servers.ts'
 import { Survey } from '../../../lib/cluster/collect/survey.ts'
 import { callAgent } from '../../../lib/cluster/collect/transport.ts'
 import { readCluster } from '../../../lib/cluster/load/file/read-cluster.ts'

@@ -8,7 +8,7 @@ import { compileFormats, parseRequestLine } from '../../../lib/balancers/haproxy
 import { listNameFiles } from '../../../lib/balancers/haproxy/websites.ts'
 import { parseNginxFile, readNginxConfig } from '../../../lib/balancers/nginx/config.ts'
 import { findSecret } from '../../../lib/checks/shared/requests/http/gather/secret-line.ts'
-import { compareDirectors } from '../../../lib/cluster/collect/configuration.ts'
+import { compareDirectors } from '../../../lib/cluster/collect/compare-directors.ts'
 import { findRights } from '../../../lib/cluster/commands/door/fixed-commands.ts'
 import { parseRequest } from '../../../lib/cluster/commands/door/worker.ts'
 import { readSite } from '../../../lib/cluster/load/file/read-site.ts'

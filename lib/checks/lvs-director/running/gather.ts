@@ -1,9 +1,9 @@
 /**
- * Reads live kernel state that can correct conclusions from keepalived.conf: the names of vmacs, the forwarding methods in
- * the IPVS table, and new client connections.
+ * Reads live kernel state that can correct conclusions from keepalived.conf: the forwarding methods in the IPVS table,
+ * and new client connections.
  */
 
-import { familyOf, formatService } from '@lvs/host/addresses'
+import { formatService } from '@lvs/host/addresses'
 import {
   formatHexEndpoint,
   type IpvsConnection,
@@ -12,52 +12,14 @@ import {
   type Table,
   type TableService,
 } from '@lvs/host/ipvs'
-import { type Interface, readInterfaces, readVirtualMac, selectLocal } from '@lvs/host/network'
-import { forFirstReading, type Outcome, type Probes, pause, success } from '@lvs/host/probes'
+import { selectLocal } from '@lvs/host/network'
+import { type Probes, pause } from '@lvs/host/probes'
 import { type Deadline, remaining } from '@lvs/plugin'
 import { uniq } from 'es-toolkit/array'
 import { type ClientConnections, watchingTime } from '#shared/connected-clients.ts'
 import { firewallIfRead } from '#shared/firewall/facts.ts'
-import type { ExpectedFacts, ExpectedInstance, LocalDirectorFacts } from '../facts.ts'
+import type { LocalDirectorFacts } from '../facts.ts'
 import type { RunningFacts } from './facts.ts'
-
-/**
- * Replaces the expected names of the vmacs with the actual ones.
- * keepalived keeps the name of a vmac that exists already, for example at a reload, so only the kernel knows it.
- */
-export async function renameVmacs(
-  expected: Outcome<ExpectedFacts>,
-  probes: Probes,
-  deadline: Deadline,
-): Promise<Outcome<ExpectedFacts>> {
-  if (!expected.ok || expected.value.netNamespace !== undefined) return expected
-  const { instances } = expected.value
-  if (!instances.some(({ usesVmac }) => usesVmac)) return expected
-  const interfaces = await readInterfaces(forFirstReading(probes), deadline)
-  if (!interfaces.ok) return expected
-  return success({
-    ...expected.value,
-    instances: instances.map(instance => renameVmac(instance, interfaces.value)),
-  })
-}
-
-function renameVmac(instance: ExpectedInstance, interfaces: readonly Interface[]): ExpectedInstance {
-  const { usesVmac, ownInterface, routerId, vips } = instance
-  const own = vips.find(({ device }) => device === ownInterface)
-  if (!usesVmac || own === undefined) return instance
-  const vmac = interfaces.find(({ mac = '', below }) => {
-    const router = readVirtualMac(mac)
-    return (
-      below === instance.interface && router?.family === familyOf(own.address) && router.vrid === routerId
-    )
-  })
-  if (vmac === undefined) return instance
-  return {
-    ...instance,
-    ownInterface: vmac.name,
-    vips: vips.map(vip => (vip.device === ownInterface ? { ...vip, device: vmac.name } : vip)),
-  }
-}
 
 /**
  * Adds the `RunningFacts`.

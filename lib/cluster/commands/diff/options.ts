@@ -12,7 +12,7 @@ import {
 } from '@lvs/plugin'
 import { renderSections } from '@lvs/plugin/runner'
 import { directorsOptions, familyOptions } from '#load/options/directors-options.ts'
-import { statusOptions } from '#load/options/options.ts'
+import { statusOptions } from '#load/options/status-options.ts'
 import { moment } from '#load/options/time-option.ts'
 import { renderUsage } from '../help/usage.ts'
 

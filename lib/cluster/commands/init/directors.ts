@@ -1,8 +1,6 @@
 /** Finds the names, addresses, ports and ssh logins of the directors for `lvs-checks init`. */
 
-import { createSocket } from 'node:dgram'
-import { once } from 'node:events'
-import { familyOf, parseAddress, parseHost } from '@lvs/host/addresses'
+import { parseAddress, parseHost } from '@lvs/host/addresses'
 import { fix, type Hint, orElse } from '@lvs/host/findings'
 import type { Probes } from '@lvs/host/probes'
 import { resolve } from '@lvs/host/requests'
@@ -161,34 +159,4 @@ export function keepPorts(site: Site, directors: readonly ConfiguredDirector[]):
   })
   const ports = own.length === 0 ? undefined : Object.fromEntries(own)
   return { ...site, [site.transport]: { ...site[site.transport], ports } }
-}
-
-/** The addresses from which this host reaches these hosts. */
-export async function findOwnAddresses(hosts: readonly string[], deadline: Deadline): Promise<string[]> {
-  const soon: Deadline = withinSeconds(5, deadline)
-  const resolved = await Promise.all(hosts.map(host => resolve(host, undefined, soon)))
-  const own = new Set<string>()
-  for (const address of resolved.flatMap(outcome => (outcome.ok ? outcome.value : []))) {
-    const source: string | undefined = await findSource(address)
-    if (source !== undefined) own.add(source)
-  }
-  return [...own]
-}
-
-/**
- * Returns the source address for reaching an address.
- * Connecting a UDP socket only chooses the route: it sends nothing, and needs no iproute2.
- */
-async function findSource(address: string): Promise<string | undefined> {
-  const socket = createSocket(familyOf(address) === 4 ? 'udp4' : 'udp6')
-  try {
-    // Any port would do.
-    socket.connect(9, address)
-    await once(socket, 'connect')
-    return socket.address().address.replace(/%.*/, '')
-  } catch {
-    return undefined
-  } finally {
-    socket.close()
-  }
 }

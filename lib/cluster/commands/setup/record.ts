@@ -7,7 +7,7 @@ import { quotePath, UserError } from '@lvs/objects/site'
 import { quoteWord } from '@lvs/plugin/text'
 import * as z from 'zod'
 import { monitoringSystems } from '#load/options/generated-option.ts'
-import { listDirectory, readText } from '../objects/publish/compare-directory.ts'
+import { listDirectory, readText } from '../objects/publish/read-output.ts'
 
 export const recordDirectory: string = '/var/lib/lvs-checks-monitoring'
 

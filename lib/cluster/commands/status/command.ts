@@ -1,7 +1,5 @@
-import { closeSync, fchownSync, openSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { programService } from '@lvs/checks/runtime'
-import { explainSystemError } from '@lvs/host/probes'
 import {
   afterFailedWrite,
   containsFlag,
@@ -11,20 +9,15 @@ import {
 } from '@lvs/plugin/runner'
 import { codeOf, quote } from '@lvs/plugin/text'
 import { makeResult, parseCommand, reportUnknown } from '#load/options/command.ts'
-import {
-  type ClusterOptions,
-  defaultClusterOptions,
-  type StatusOptions,
-  statusOptions,
-} from '#load/options/options.ts'
+import { type ClusterOptions, defaultClusterOptions } from '#load/options/options.ts'
 import { expandWords } from '#load/options/positional-arguments.ts'
+import { type StatusOptions, statusOptions } from '#load/options/status-options.ts'
 import { joinMoment } from '#load/options/time-option.ts'
 import { ignoreExpiring } from '#model/certificates.ts'
 import { tables } from '#rules/findings.ts'
 import { findRule } from '#rules/rule-index.ts'
 import type { SavedSnapshot } from '#wire/saved-snapshot.ts'
 import { renderUsage } from '../help/usage.ts'
-import { runsAsRoot } from '../user.ts'
 import { adviseSudo } from './advise-sudo.ts'
 import { formatRefusal, loadSnapshots, mentionMoment } from './from.ts'
 import { renderStatusJson, renderStatusMetrics } from './output/data.ts'
@@ -33,6 +26,7 @@ import { renderStatusText } from './output/text.ts'
 import { addRuns, type ChartSamples, makeClusterDashboard } from './page/board.ts'
 import { renderPage } from './page/page.ts'
 import { withProgress } from './progress.ts'
+import { replaceFile } from './replace-file.ts'
 import { type StatusContext, type TakenSnapshots, takeSnapshots } from './take-snapshots.ts'
 
 export interface CommandContext extends StatusContext {
@@ -214,49 +208,6 @@ function startPages({
       // The page marks itself as out of date after two missed runs.
       every === undefined ? undefined : { every, staleAfter: 2 * (every + timeout), runs },
     )
-  }
-}
-
-/**
- * Replaces a file atomically, so that nobody reads half of it. Returns an error message on failure.
- * A `private` file gets the mode 0600. Any other keeps its mode, as far as the umask allows.
- */
-function replaceFile(path: string, text: string, access?: 'private'): string | undefined {
-  const temporary = `${path}.${process.pid}.new`
-  try {
-    const old = statSync(path, { throwIfNoEntry: false })
-    if (old?.isFile() === false) return `cannot write ${quote(path)}: it is not a regular file`
-    const mode: number = access ? 0o600 : (old?.mode ?? 0o666) & 0o777
-    const descriptor: number = openSync(temporary, 'wx', mode)
-    try {
-      if (access) giveToCaller(descriptor)
-      writeFileSync(descriptor, text, { flush: true })
-    } finally {
-      closeSync(descriptor)
-    }
-    renameSync(temporary, path)
-    return undefined
-  } catch (error) {
-    try {
-      rmSync(temporary)
-    } catch {
-      // It was not created.
-    }
-    if (codeOf(error) === 'ENOENT') return `cannot write ${quote(path)}: its directory does not exist`
-    return explainSystemError(`cannot write ${quote(path)}`, error).text
-  }
-}
-
-/**
- * Gives a file to the user who has called sudo.
- * After `sudo lvs-checks status --save`, the administrator must be able to pass it on.
- */
-function giveToCaller(descriptor: number): void {
-  const caller: number = Number(process.env.SUDO_UID)
-  try {
-    if (runsAsRoot() && caller > 0) fchownSync(descriptor, caller, -1)
-  } catch {
-    // Some file systems have no owners. root keeps the file then.
   }
 }
 

@@ -13,7 +13,8 @@ import {
   withDefault,
 } from '@lvs/plugin'
 import { directorsOptions, familyOptions } from '#load/options/directors-options.ts'
-import { clusterOptions, statusOptions } from '#load/options/options.ts'
+import { clusterOptions } from '#load/options/options.ts'
+import { statusOptions } from '#load/options/status-options.ts'
 
 const isPath = (word: string): boolean => /\/|\.(?:conf|cfg)$/.test(word)
 

@@ -1,5 +1,5 @@
 /**
- * The option tables of check_lvs_cluster and `lvs-checks status`, and the rules for combining the options. In a table, `main`
+ * The option table of check_lvs_cluster, and the rules for combining the options. In a table, `main`
  * marks the options of the short help, `single` and `many` say how often one may occur, and `inSection` gives its heading.
  */
 
@@ -7,14 +7,12 @@ import { leaderScriptOption } from '@lvs/checks/options'
 import {
   choice,
   duration,
-  file,
   flag,
   type Given,
   type IneffectiveOptions,
   inSection,
   integer,
   many,
-  type OptionValues,
   type OptionValueType,
   seconds,
   single,
@@ -27,15 +25,12 @@ import { handoverLine } from '#wire/handover.ts'
 import {
   type DirectorsOptions,
   directorsOptions,
-  familyOptions,
-  helpOption,
   usedByServices,
   validateSshOptions,
 } from './directors-options.ts'
 import { type GeneratedFingerprint, readGenerated } from './generated-option.ts'
 import { siteEnding } from './positional-arguments.ts'
 import { sharedOption } from './sharing.ts'
-import { moment } from './time-option.ts'
 
 /** The value of `--memory`. It may be empty, because Icinga 2 passes an empty text if a function returns nothing. */
 const memoryName: OptionValueType<string> = {
@@ -284,68 +279,6 @@ export function validateCluster(options: ClusterOptions): string | undefined {
   )
   return needsCluster && `--${needsCluster} requires --site FILE, or the names of the directors`
 }
-
-/** The options of `lvs-checks status`. */
-export const statusOptions = {
-  ...directorsOptions,
-  planned: clusterOptions.planned,
-  preference: clusterOptions.preference,
-  'leader-script': clusterOptions['leader-script'],
-  state: { ...commonOptions.state, section: 'Alarms' },
-  certificates: single(choice('ignore'), {
-    help: 'A certificate that is about to expire is not a fault. The generated timer uses this option: Prometheus has an alert for it.',
-    section: 'Alarms',
-  }),
-  'max-hosts': clusterOptions['max-hosts'],
-  call: clusterOptions.call,
-  since: clusterOptions.since,
-  timeout: clusterOptions.timeout,
-  ...inSection('Output', {
-    html: single(file, { help: 'Also write the status to this file, as one web page.' }),
-    'html-details': flag({
-      help: 'Let the page show all texts and fixes, with firewall rules, settings and log messages. Only for a page behind a login.',
-    }),
-    save: single(file, {
-      help: 'Also save a snapshot of the cluster, without secrets, for --from.',
-    }),
-  }),
-  ...inSection('Cluster', {
-    from: single(file, {
-      help: 'Contact no host, but show the status for the snapshot that --save has written to this file.',
-    }),
-    at: single(moment, {
-      help: "Contact no host, but show the status for this time from the history: 03:12, 'yesterday 23:50' or '2026-12-28 23:50'.",
-    }),
-  }),
-  history: flag({
-    help: 'Contact no host, but list the incidents that the history has, with their start, end and cause.',
-    section: 'Output',
-  }),
-  ...inSection('Alarms', {
-    'confirm-repair': flag({
-      help: 'End the alarms about real clients and replaced certificates. Use it after a repair, if too few visitors come to prove it.',
-    }),
-    'forget-sources': flag({
-      help: 'Forget which logs and statistics the hosts have had. Use it after you have removed one on purpose.',
-    }),
-  }),
-  ...inSection('Output', {
-    every: single(duration, {
-      help: 'Repeat after this time, until you stop it. The page of --html reloads itself.',
-    }),
-    output: withDefault(choice('text', 'json', 'prometheus'), 'text', {
-      help: 'Text for people, JSON with everything, or metrics for the textfile collector of node_exporter.',
-    }),
-    verbose: {
-      ...commonOptions.verbose,
-      help: 'Show all causes, steps and remarks, and the full text of each consequence.',
-    },
-  }),
-  ...familyOptions,
-  help: helpOption,
-} as const
-
-export type StatusOptions = OptionValues<typeof statusOptions>
 
 /**
  * The options that decide which hosts and checks are queried, and how. A call by hand takes these from the site file too.

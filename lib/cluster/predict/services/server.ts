@@ -16,7 +16,6 @@ import { count, joinWords, plural } from '@lvs/plugin/text'
 import { uniq } from 'es-toolkit/array'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
-import { doubtScripts } from '../failed-scripts.ts'
 import { doubtRemoval, judgeRemoval } from '../other-servers.ts'
 import {
   type Assumption,
@@ -38,6 +37,7 @@ import {
 import { reportUncounted } from './broken-connections.ts'
 import { findTreePool, listActivePlaces, simulateServerLoss } from './lose.ts'
 import { findLongestNotice, judgeGroups, judgeOutcomes } from './outcomes.ts'
+import { doubtScripts } from './scripted-servers.ts'
 import {
   advisePersistence,
   judgeClients,

@@ -116,7 +116,8 @@ export class HandshakeConnection {
       return
     }
     const began: number = this.#deadline.elapsed()
-    const { prepareTlsContext, upgradeToTls, systemRoots } = await import('../tls.ts')
+    const { prepareTlsContext, upgradeToTls } = await import('../tls.ts')
+    const { systemRoots } = await import('../certificate-chain.ts')
     const ca: string | undefined = demanded?.verify ? (demanded.ca ?? systemRoots()) : undefined
     const request = { serverName: host, ...demanded, ca, verify: false }
     const context = prepareTlsContext(request)

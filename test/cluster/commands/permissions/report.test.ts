@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { GrantHost } from '../../../../lib/cluster/commands/permissions/grants.ts'
 import type { MissingAccess } from '../../../../lib/cluster/commands/permissions/missing-access.ts'
-import { renderReport } from '../../../../lib/cluster/commands/permissions/permissions.ts'
+import { renderReport } from '../../../../lib/cluster/commands/permissions/render-report.ts'
 
 const nothing: MissingAccess = {
   programs: [],

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest'
-import { SshSession } from '../../../../lib/cluster/commands/serve/runner/ssh-connections.ts'
+import { SshSession } from '../../../../lib/cluster/commands/serve/runner/ssh-session.ts'
 import { startDeadline } from '../../../../lib/plugin/run/clock.ts'
 import { until } from '../../../support/until.ts'
 

@@ -1,7 +1,7 @@
 /** The cases that journal.slow.test.ts cannot play: its hosts have neither a syslog daemon nor a new systemd. */
 import { expect, test } from 'vitest'
 import type { Keepalived } from '../../../../lib/host/keepalived/probe/process.ts'
-import { findLogRoute } from '../../../../lib/host/log/probe/keepalived-log.ts'
+import { findLogRoute } from '../../../../lib/host/log/probe/log-route.ts'
 import { failure, success } from '../../../../lib/host/probes/outcome.ts'
 import type { Probes } from '../../../../lib/host/probes/probes.ts'
 import type { Gap } from '../../../../lib/plugin/result/gap.ts'

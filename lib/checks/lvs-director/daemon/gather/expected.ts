@@ -1,17 +1,14 @@
 /** Finds and reads keepalived.conf, and reduces it to `ExpectedFacts`: what the check expects on this director. */
 
 import { formatService } from '@lvs/host/addresses'
-import { defaultConfigs, type Keepalived } from '@lvs/host/keepalived'
 import {
   type ConfigFiles,
   type ConfigLocation,
-  findDefaultConfig,
   isEmptied,
   type Model,
   parseCompleteConfig,
   type ReadConfig,
   readLocated,
-  resolveConfig,
   type SyncGroup,
   servicesOf,
   syncDaemonOf,
@@ -213,27 +210,4 @@ export async function gatherExpected(
       modified: expected.newest?.modified ?? 0,
     },
   }
-}
-
-/** Returns the file that keepalived uses, if it is not this one under another name. */
-export async function findOtherConfig(
-  config: string,
-  running: Keepalived | undefined,
-  probes: Probes,
-): Promise<string | undefined> {
-  if (running === undefined || running.contained || running.root !== undefined) return undefined
-  // A keepalived that was built with another prefix has another default.
-  if (running.arguments.config === undefined && config.endsWith(defaultConfigs[0])) return undefined
-  const used = running.arguments.config ?? (await findDefaultConfig(probes))
-  const resolved = await resolveConfig(running.parent.pid, used, probes)
-  if (!resolved.ok || resolved.value === config) return undefined
-  const given = resolved.value
-  const [own, other] = await Promise.all([probes.describeFile(config), probes.describeFile(given)])
-  return own.ok && other.ok && own.value.inode !== other.value.inode ? given : undefined
-}
-
-/** Returns the file of which a package manager, an editor or a person has left this copy. */
-export async function findOriginal(config: string, probes: Probes): Promise<string | undefined> {
-  const original = config.replace(/(?:\.(?:dpkg-(?:old|dist)|rpm(?:save|new|orig)|bak|old|orig)|~)$/, '')
-  return original !== config && (await probes.describeFile(original)).ok ? original : undefined
 }

@@ -13,11 +13,12 @@ import type { Deadline } from '@lvs/plugin'
 import { findSlowLinks } from '#shared/kernel/gather.ts'
 import type { HeldVip } from '../../facts.ts'
 import type { DirectorPathFacts } from '../facts.ts'
-import { findReturnPath, gatherAnswers } from './answers.ts'
+import { gatherAnswers } from './answers.ts'
 import { findDeadServers } from './dead-servers.ts'
 import { findFullServices } from './full-services.ts'
 import { findPingLosses, pingServers } from './pings.ts'
 import type { PathRequest } from './request.ts'
+import { findReturnPath } from './return-path.ts'
 import { findReversePathLoss } from './reverse-path.ts'
 import {
   findDuplicateAddress,

@@ -3,8 +3,9 @@
 import { join, relative } from 'node:path'
 import type { Checks } from '@lvs/objects/plan'
 import { clean, joinWords } from '@lvs/plugin/text'
-import { listFiles, readText } from '../publish/compare-directory.ts'
+import { listFiles } from '../publish/compare-directory.ts'
 import type { Publication, PublishReport } from '../publish/publication.ts'
+import { readText } from '../publish/read-output.ts'
 import { type Definition, readDefinitions } from './definitions.ts'
 import { describeEdits } from './edits.ts'
 

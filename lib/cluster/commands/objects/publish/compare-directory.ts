@@ -1,15 +1,14 @@
 /** Compares the output directory with the generated files, to find what must be written, removed or refused. */
 
-import { type BigIntStats, type Dirent, existsSync, lstatSync, readdirSync } from 'node:fs'
-import { dirname, extname, join, relative } from 'node:path'
+import { extname, join, relative } from 'node:path'
 import { readFile } from '@lvs/host/files'
 import { fix } from '@lvs/host/findings'
 import { quotePath, UserError } from '@lvs/objects/site'
 import { uniq } from 'es-toolkit/array'
 import { type Format, formats, type GeneratedFile, secretsExtension } from '../files.ts'
 import { isMadeFor, ownerOf, readHeader, withHeader } from './header.ts'
-import { inDirectoryOf } from './in-directory.ts'
 import type { Publication, PublishSettings } from './publication.ts'
+import { listDirectory, readText, sizeLimit, stampOf, statFile, toUnixText } from './read-output.ts'
 
 /** A file to write or to remove. */
 export interface OutputDestination {
@@ -26,8 +25,6 @@ export interface FileChange extends OutputDestination {
   /** Owner of the file that is replaced. */
   readonly owner?: { readonly uid: number; readonly gid: number }
 }
-
-const sizeLimit = 64 * 1024 * 1024
 
 /** What a run has to do in the output directory. */
 export interface DirectoryComparison {
@@ -232,35 +229,4 @@ export function listFiles(directory: string, depth = 2): string[] {
     if (entry.isFile()) return [path]
     return entry.isDirectory() && depth > 0 && !entry.name.startsWith('.') ? listFiles(path, depth - 1) : []
   })
-}
-
-/** Lists a directory, or nothing if this user cannot read it. Then this user has written no files there either. */
-export function listDirectory(directory: string): Dirent[] {
-  try {
-    return readdirSync(directory, { withFileTypes: true })
-  } catch {
-    return []
-  }
-}
-
-/** Reads a file, or returns an empty string if this user cannot. */
-export function readText(path: string, limit = sizeLimit): string {
-  const content = readFile(path, limit)
-  return content.ok ? toUnixText(content.value.toString()) : ''
-}
-
-/** Removes what an editor on Windows or a checkout adds: a byte order mark, and CR at the end of each line. */
-function toUnixText(text: string): string {
-  return text.replace(/^\ufeff|\r(?=\n)/g, '')
-}
-
-/** Returns the status of a file without following a symbolic link, or undefined if it does not exist. */
-export function statFile(path: string): BigIntStats | undefined {
-  if (!existsSync(dirname(path))) return undefined
-  return inDirectoryOf(path, place => lstatSync(place, { bigint: true, throwIfNoEntry: false }))
-}
-
-/** A text that differs as soon as somebody changes, replaces or removes the file. */
-export function stampOf(stats: BigIntStats | undefined): string {
-  return stats === undefined ? 'none' : `${stats.ino} ${stats.size} ${stats.mtimeNs} ${stats.ctimeNs}`
 }

@@ -1,10 +1,10 @@
 import { basename, dirname, resolve } from 'node:path'
-import type { GeneratedFile } from '../files.ts'
-import { type Format, formats } from '../files.ts'
-import { listFiles, listHosts, readText } from './compare-directory.ts'
+import { type Format, formats, type GeneratedFile } from '../files.ts'
+import { listFiles, listHosts } from './compare-directory.ts'
 import { readHeader } from './header.ts'
 import { listIncluded } from './nagios-main.ts'
 import type { Publication } from './publication.ts'
+import { readText } from './read-output.ts'
 import { usualIcingaMain } from './verify-icinga2.ts'
 import { findNagiosMain } from './verify-nagios.ts'
 

@@ -1,7 +1,7 @@
 import { existsSync, statSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { findRealPath } from '../../real-path.ts'
-import { listDirectory } from './compare-directory.ts'
+import { listDirectory } from './read-output.ts'
 import type { FileSwap } from './verification.ts'
 
 /**

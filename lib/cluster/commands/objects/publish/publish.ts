@@ -30,12 +30,11 @@ import {
   type FileChange,
   listFiles,
   type OutputDestination,
-  stampOf,
-  statFile,
 } from './compare-directory.ts'
 import { inDirectoryOf } from './in-directory.ts'
 import { lockDirectory } from './lock.ts'
 import type { Publication, PublishReport, PublishSettings, Verification } from './publication.ts'
+import { stampOf, statFile } from './read-output.ts'
 import { besideOf, isTemporary, removeScratch } from './temporary-files.ts'
 import type { StagedPublication } from './verification.ts'
 

@@ -17,8 +17,8 @@ import type { Deadline } from '@lvs/plugin'
 import { clean, quoteWord, shorten } from '@lvs/plugin/text'
 import { refuseAfter } from '#load/user-error.ts'
 import { runsAsRoot } from '../../user.ts'
-import { listDirectory } from './compare-directory.ts'
 import type { Verification } from './publication.ts'
+import { listDirectory } from './read-output.ts'
 import { isTemporary, makeScratch } from './temporary-files.ts'
 import {
   commandLine,

@@ -7,9 +7,9 @@ import { listSystems, systems } from '@lvs/host/system'
 import { UserError } from '@lvs/objects/site'
 import { findRealPath } from '../../real-path.ts'
 import { runsAsRoot } from '../../user.ts'
-import { readText } from './compare-directory.ts'
 import { listIncluded, readVariable, swapFiles } from './nagios-main.ts'
 import type { Publication, Verification } from './publication.ts'
+import { readText } from './read-output.ts'
 import { makeScratch, nameFinalPaths } from './temporary-files.ts'
 import {
   commandLine,

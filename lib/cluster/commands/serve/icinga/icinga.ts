@@ -3,7 +3,7 @@
  * A file, the offer, tells the CheckCommands the port and the password.
  */
 
-import { constants, hash, randomUUID, timingSafeEqual, X509Certificate } from 'node:crypto'
+import { constants, hash, randomUUID, timingSafeEqual } from 'node:crypto'
 import { once } from 'node:events'
 import {
   chmodSync,
@@ -19,19 +19,19 @@ import type { IncomingMessage, RequestListener } from 'node:http'
 import { createServer } from 'node:https'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { readFile } from '@lvs/host/files'
 import { fix } from '@lvs/host/findings'
-import { type Failure, failure, type Outcome, runCommand, success } from '@lvs/host/probes'
+import { type Failure, failure } from '@lvs/host/probes'
 import { BoundedBytes } from '@lvs/host/requests'
 import { state } from '@lvs/plugin'
-import { AbortableSignal, type Result, startDeadline } from '@lvs/plugin/runner'
+import { AbortableSignal, type Result } from '@lvs/plugin/runner'
 import { codeOf, count, quote } from '@lvs/plugin/text'
 import { reportUnknown } from '#load/options/command.ts'
 import type { Log } from '../log.ts'
-import { certificateName, icingaUser, offerDirectory, type ServeOptions } from '../options.ts'
+import { icingaUser, offerDirectory, type ServeOptions } from '../options.ts'
 import { type CheckReceiver, shutdownGraceMs } from '../receiver.ts'
 import type { Runner } from '../runner/runner.ts'
 import { runAfterDeath } from '../self.ts'
+import { getIdentity, type TlsIdentity } from './identity.ts'
 import { formatIcingaAnswer, parseIcingaArguments } from './request.ts'
 
 const day = 86_400_000
@@ -193,80 +193,4 @@ function readBody(request: IncomingMessage): Promise<BoundedBytes> {
   const body = new BoundedBytes(bodyLimit)
   request.on('data', (part: Buffer) => body.add(part))
   return new Promise(resolve => request.once('end', () => resolve(body)))
-}
-
-/** The key and the certificate of the server, as PEM. */
-interface TlsIdentity {
-  readonly key: Buffer
-  readonly cert: Buffer
-  /** Milliseconds since 1970. */
-  readonly expires: number
-}
-
-/**
- * Reads the key and the certificate that the administrator provides.
- * Without them, it creates an ECDSA key, and the CA of Icinga signs it.
- */
-async function getIdentity(options: ServeOptions): Promise<Outcome<TlsIdentity>> {
-  if (existsSync(options.cert)) return readIdentity(options.key, options.cert)
-  const authority = readFile(join(options.icinga, 'ca/ca.key'), 65_536)
-  if (!authority.ok) {
-    const hint =
-      authority.kind === 'missing'
-        ? [
-            fix('On a master, run', 'icinga2 api setup'),
-            fix(`On other hosts, put a certificate in ${options.cert}: see lvs-checks serve --help`),
-          ]
-        : [fix('Run lvs-checks serve as the user of Icinga')]
-    return { ...authority, hint }
-  }
-  const directory = mkdtempSync(join(options.folder, 'key-'))
-  const [key = '', request = '', cert = ''] = ['key', 'csr', 'crt'].map(name => join(directory, name))
-  using deadline = startDeadline(30, new AbortController().signal)
-  const settings = { DataDir: options.icinga, RunAsUser: await askId('-un'), RunAsGroup: await askId('-gn') }
-  async function askId(option: string) {
-    const asked = await runCommand('id', [option], deadline)
-    return asked.ok ? asked.value.stdout.trim() : ''
-  }
-  const steps = {
-    openssl: [
-      ...['req', '-new', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes'],
-      ...['-subj', `/CN=${certificateName}`, '-keyout', key, '-out', request],
-    ],
-    icinga2: [
-      ...['pki', 'sign-csr', '--csr', request, '--cert', cert],
-      ...Object.entries(settings).flatMap(([name, value]) => ['-D', `Configuration.${name}=${value}`]),
-    ],
-  }
-  try {
-    for (const [program, argv] of Object.entries(steps)) {
-      const ran = await runCommand(program, argv, deadline)
-      if (!ran.ok) return ran
-      const { exitCode, stdout, stderr } = ran.value
-      if (exitCode !== 0) return failure('malformed', `${program} has failed: ${quote(stderr + stdout, 300)}`)
-    }
-    return readIdentity(key, cert)
-  } finally {
-    rmSync(directory, { recursive: true, force: true })
-  }
-}
-
-/**
- * Reads the key and the certificate.
- * A bad certificate is a failure, because Icinga would report each check as UNKNOWN if it cannot trust the server.
- */
-function readIdentity(keyPath: string, certPath: string): Outcome<TlsIdentity> {
-  const [key, cert] = [readFile(keyPath, 65_536), readFile(certPath, 65_536)]
-  if (!key.ok) return key
-  if (!cert.ok) return cert
-  const refuse = (reason: string) => failure('malformed', `${quote(certPath)} ${reason}`)
-  try {
-    const certificate = new X509Certificate(cert.value)
-    const expires = certificate.validToDate.getTime()
-    if (certificate.checkHost(certificateName) === undefined)
-      return refuse(`is not for the name ${certificateName}`)
-    return success({ key: key.value, cert: cert.value, expires })
-  } catch {
-    return refuse('is not a certificate')
-  }
 }

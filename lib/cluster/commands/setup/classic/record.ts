@@ -1,4 +1,4 @@
-import { readText } from '../../objects/publish/compare-directory.ts'
+import { readText } from '../../objects/publish/read-output.ts'
 import { locateRecords, type RecordedAgent, readSetupRecord, renderRecordSaving } from '../record.ts'
 import type { SetupSession } from '../session.ts'
 import { findRecorded } from './discover.ts'

@@ -5,8 +5,8 @@ import { connect } from 'node:net'
 import { dirname, resolve } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { readFile } from '@lvs/host/files'
-import { readText } from '../../objects/publish/compare-directory.ts'
 import { readVariable } from '../../objects/publish/nagios-main.ts'
+import { readText } from '../../objects/publish/read-output.ts'
 
 /** The last result of a check in Nagios or Icinga 2. */
 export interface LastResult {
