@@ -138,7 +138,7 @@ export default defineConfig({
           setupFiles: noResolver,
           include: sweeps.filter(path => isolated.includes(path)),
           exclude: mocking,
-          ...mostlyWaiting,
+          maxWorkers: sharingProcesses.maxWorkers,
           server: { deps: { external: [product, helpers] } },
         },
       },
@@ -148,7 +148,7 @@ export default defineConfig({
           name: 'system-sweeps-mocking',
           setupFiles: noResolver,
           include: sweeps.filter(path => mocking.includes(path)),
-          ...mostlyWaiting,
+          maxWorkers: sharingProcesses.maxWorkers,
         },
       },
       {
