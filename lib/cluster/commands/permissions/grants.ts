@@ -33,7 +33,7 @@ const showProcesses: readonly string[] = [
 ]
 
 /**
- * Returns the fewest shell commands that give the user of the agent what it lacks. `closed` are the files that it cannot read,
+ * Returns a minimal list of commands that give the user of the agent what it lacks. `closed` are the files that it cannot read,
  * each with its `barriers`: the paths on the way whose mode denies access. `helper` is set if the privileged helper ("door")
  * must be enabled, `unneeded` are options that it should not allow, and `processes` is true if /proc hides them.
  */

@@ -129,7 +129,7 @@ function findServedClients(
   return entry && { entry, difference: lacksName ? 'host name' : 'page' }
 }
 
-/** The fewest requests a second that prove clients. Fewer may all come from a tracked script, or from one neighbour. */
+/** The minimum request rate, per second, that proves clients. A lower one may come from a tracked script, or from one neighbour. */
 const minRate: number = 2
 
 /**

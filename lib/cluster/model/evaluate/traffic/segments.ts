@@ -39,7 +39,7 @@ interface PacketLoss {
 const usualShare: number = 0.02
 /** A loss of more than the share `begin` is over once the share is below `end`: old connections still resend for a while. */
 const heavyLoss = { begin: 0.1, end: 0.06 }
-/** The fewest resent segments that count, and the fewest peers that confirm a loss if no ping gets lost. */
+/** The minimum number of retransmitted segments that counts, and of peers that confirm a loss if no ping gets lost. */
 const min = { resent: 15, peers: 3 }
 /** Seconds after a failover in which the old connections still retransmit. */
 const settlingSeconds: number = 15
