@@ -9,7 +9,7 @@ import { sourcesOf } from './config-sources.ts'
 /** The virtual servers that keepalived's checker reads from a text. The diagnostics of the parser come first. */
 export function readText(text: string, nftablesIpvsStart?: number, version = '2.2.7'): VirtualServers {
   const { trees, diagnostics } = parse(sourcesOf(text), { configId: 'director', version })
-  const made = readVirtualServers(trees.checker, { nftablesIpvsStart, version })
+  const made = readVirtualServers(trees.checker, { nftablesIpvsStart, scriptSecurity: false, version })
   return { ...made, diagnostics: [...diagnostics, ...made.diagnostics] }
 }
 

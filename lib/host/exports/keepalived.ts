@@ -27,6 +27,6 @@ export {
   scriptSearchPath,
   searchProgram,
   textLimit,
-  usualUser,
 } from '../keepalived/scripts/script-start.ts'
 export { parseTrackedScript } from '../keepalived/scripts/tracked-script.ts'
+export { findScriptUser, type ScriptUser } from '../keepalived/scripts/user.ts'

@@ -80,6 +80,7 @@ export const directReaders: readonly string[] = [
   'host/firewall/probe/firewall.ts',
   'host/network/arp/quick-neighbour-probe.ts',
   'host/keepalived/health/script.ts',
+  'host/keepalived/scripts/user.ts',
   'host/system/probe/idle-units.ts',
   'host/network/probe/iproute.ts',
   'host/ipvs/probe/limits.ts',

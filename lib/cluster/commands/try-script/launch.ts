@@ -4,22 +4,16 @@ import { accessSync, constants, realpathSync, statSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { type HostDiagnostic, hostRules, lintFiles } from '@lvs/checks/rules'
 import { fix, inspect, type Rule } from '@lvs/host/findings'
-import { accountOf, findStartedPath, lacksInterpreter } from '@lvs/host/keepalived'
-import { changesOf, type Model, type Script } from '@lvs/host/keepalived-conf'
+import { findScriptUser, findStartedPath, lacksInterpreter, type ScriptUser } from '@lvs/host/keepalived'
+import { changesOf, type Model, requiredAccount, type Script } from '@lvs/host/keepalived-conf'
 import { failure, type Outcome, type Probes, success } from '@lvs/host/probes'
 import type { Deadline } from '@lvs/plugin'
 import { formatPhrase, quote, quoteWord } from '@lvs/plugin/text'
 import type { ScriptEnvironment } from './inherited-environment.ts'
 
-export interface User {
-  readonly name: string
-  readonly uid: number
-  readonly gid: number
-}
-
 /** How keepalived starts a script: system_call_script() of its notify.c. */
 export interface ScriptLaunch extends ScriptEnvironment {
-  readonly user: User
+  readonly user: ScriptUser
   /** The program of the script, after the search in PATH. */
   readonly path: string
   /** The file for execve(). `argv` begins with argv[0]. */
@@ -42,7 +36,7 @@ export async function planLaunch(
 ): Promise<Outcome<ScriptLaunch>> {
   const [written = '', ...rest] = script.words
   const { version } = model.global
-  const user = await findUser(script, model, probes, deadline)
+  const user = await findScriptUser(requiredAccount(script, model.global), probes, deadline)
   if (!user.ok) return user
   const common = { ...inherited, user: user.value }
   const viaShell = (path: string, first: string): Outcome<ScriptLaunch> => {
@@ -90,7 +84,7 @@ export async function planLaunch(
  * keepalived only tests the directories of a script that gets the rights of root.
  * That is the case for the user or the group root, and for a file that is setuid or setgid root.
  */
-function isRefusal({ rule }: HostDiagnostic, { uid, gid }: User, path: string): boolean {
+function isRefusal({ rule }: HostDiagnostic, { uid, gid }: ScriptUser, path: string): boolean {
   if (rule !== 'script-insecure' && rule !== 'script-linked-folder')
     return (hostRules[rule] as Rule).traits?.includes('script cannot run') === true
   const file = statSync(path)
@@ -120,7 +114,7 @@ export function searchPath(
  * True if the user can enter each directory and execute the file. keepalived gives it no supplementary groups.
  * This process, which is root, takes the ids of the user for the test. For root, any execute bit is enough.
  */
-function mayRun({ uid, gid }: User, path: string): boolean {
+function mayRun({ uid, gid }: ScriptUser, path: string): boolean {
   const groups: number[] = process.getgroups?.() ?? []
   try {
     process.setgroups?.([gid])
@@ -137,32 +131,4 @@ function mayRun({ uid, gid }: User, path: string): boolean {
     process.setegid?.(process.getgid?.() ?? 0)
     process.setgroups?.(groups)
   }
-}
-
-/** Finds the account of a script: its own, or else script_user, or else the default of keepalived. */
-async function findUser(
-  script: Script,
-  model: Model,
-  probes: Probes,
-  deadline: Deadline,
-): Promise<Outcome<User>> {
-  const readEntry = async (table: 'passwd' | 'group', name: string): Promise<Outcome<string[]>> => {
-    const answer = await probes.command('getent', [table, '--', name], deadline)
-    if (!answer.ok) return failure('malformed', answer.text)
-    const fields: string[] = answer.value.stdout.split(':')
-    // getent takes a number for an id, but keepalived does not.
-    if (answer.value.exitCode === 0 && fields[0] !== undefined && !/^\d+$/.test(name)) return success(fields)
-    const text = `the ${table === 'passwd' ? 'user' : 'group'} ${quote(name)} does not exist`
-    return failure('missing', text, [inspect('Read how to fix it', 'lvs-checks explain script-user-missing')])
-  }
-  const { user: name, group } = accountOf(script, model)
-  const { scriptUser, scriptSecurity } = model.global
-  const user = await readEntry('passwd', name)
-  // Without a configured user and without enable_script_security, keepalived uses root if its default user is missing.
-  const fallsBack: boolean = script.account === undefined && scriptUser === undefined && !scriptSecurity
-  if (!user.ok) return user.kind === 'missing' && fallsBack ? success({ name: 'root', uid: 0, gid: 0 }) : user
-  const groupEntry = group === undefined ? undefined : await readEntry('group', group)
-  if (groupEntry?.ok === false) return groupEntry
-  // The fields are NAME:PASSWORD:UID:GID for a user, and NAME:PASSWORD:GID for a group.
-  return success({ name, uid: Number(user.value[2]), gid: Number(groupEntry?.value[2] ?? user.value[3]) })
 }

@@ -3,6 +3,7 @@ import { once } from 'node:events'
 import { chownSync, closeSync, constants, mkdtempSync, openSync, rmSync } from 'node:fs'
 import { Socket } from 'node:net'
 import { setTimeout as pause } from 'node:timers/promises'
+import type { ScriptUser } from '@lvs/host/keepalived'
 import {
   explainSystemError,
   failure,
@@ -14,7 +15,7 @@ import {
 } from '@lvs/host/probes'
 import { BoundedBytes } from '@lvs/host/requests'
 import type { Deadline } from '@lvs/plugin'
-import type { ScriptLaunch, User } from './launch.ts'
+import type { ScriptLaunch } from './launch.ts'
 
 export interface ScriptRun {
   readonly exitCode: number | undefined
@@ -113,7 +114,7 @@ function start(
  * The pipes of Node.js are sockets, with which `echo >/dev/stderr` would fail although it works under keepalived.
  */
 async function openPipe(
-  { uid, gid }: User,
+  { uid, gid }: ScriptUser,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Outcome<readonly [number, number]>> {

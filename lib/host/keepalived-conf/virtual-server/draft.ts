@@ -6,8 +6,9 @@
 import type { Protocol } from '#addresses/service.ts'
 import type { LineMark } from '#data/mark.ts'
 import type { Tunnel } from '#ipvs/tunnel.ts'
+import type { AccountDefaults } from '../global/account.ts'
 import type { BlockDraft, Written } from '../keyword.ts'
-import type { Account, CheckerUrl, Method, Script } from '../model.ts'
+import type { CheckerUrl, Method, Script } from '../model.ts'
 import type { Statement } from '../tree.ts'
 
 /** A line of a virtual_server_group. */
@@ -42,8 +43,8 @@ export interface Group {
 
 /** Collects everything that the checker process reads, block by block. */
 export interface CheckerProcessDraft extends BlockDraft {
-  /** The script_user of global_defs. A MISC_CHECK without a user of its own inherits it. */
-  readonly scriptUser: Account | undefined
+  /** They apply to a MISC_CHECK without a user of its own. */
+  readonly accountDefaults: AccountDefaults
   readonly virtualServers: VirtualServerDraft[]
   readonly groups: Map<string, Group>
   /** Groups that keepalived removes at the end of their block. */

@@ -1,5 +1,6 @@
 /** Turns the draft of a real server and its health checks into the model, with inherited settings and keepalived's defaults. */
 
+import { requiredAccount } from '../global/account.ts'
 import type { Written } from '../keyword.ts'
 import { keepFirst } from '../merge.ts'
 import type { Checker, CheckerSource, CheckerUrl, HealthCheckRequest, Method, RealServer } from '../model.ts'
@@ -157,7 +158,7 @@ function questionOf(
       return {
         kind: 'script',
         words: script.words,
-        account: script.account ?? outer.world.scriptUser,
+        account: requiredAccount(script, outer.world.accountDefaults),
         dynamic: dynamic !== undefined,
       }
     default:

@@ -5,6 +5,7 @@
 
 import { groupAlike } from '#data/group-alike.ts'
 import type { Diagnostic } from '../diagnostic.ts'
+import type { AccountDefaults } from '../global/account.ts'
 import type { Keywords, Value } from '../keyword.ts'
 import { virtualServerKeywords } from '../keywords/virtual-server.ts'
 import { keepFirst } from '../merge.ts'
@@ -60,12 +61,9 @@ const keywords: Keywords<CheckerProcessDraft> = {
 /** Reads the virtual servers from the tree of the checker process. The parser has already reported refused blocks. */
 export function readVirtualServers(
   tree: SyntaxTree,
-  {
-    nftablesIpvsStart: next,
-    version,
-    scriptUser,
-  }: Pick<GlobalModel, 'nftablesIpvsStart' | 'version' | 'scriptUser'>,
+  global: Pick<GlobalModel, 'nftablesIpvsStart' | 'version'> & AccountDefaults,
 ): VirtualServers {
+  const { nftablesIpvsStart: next, version } = global
   const rules = {
     value: 'invalid-setting',
     misread: 'misread-number',
@@ -78,7 +76,7 @@ export function readVirtualServers(
     owner: '',
     taken: new Map(),
     report,
-    scriptUser,
+    accountDefaults: global,
     virtualServers: [],
     groups: new Map(),
     removed: new Map(),

@@ -1,8 +1,7 @@
 import type { Deadline } from '@lvs/plugin'
-import type { Account, HealthCheckRequest } from '#keepalived-conf/model.ts'
-import { failure, type Outcome, success } from '#probes/outcome.ts'
+import type { HealthCheckRequest } from '#keepalived-conf/model.ts'
 import type { Probes } from '#probes/probes.ts'
-import { usualUser } from '../scripts/script-start.ts'
+import { findScriptUser, type ScriptUser } from '../scripts/user.ts'
 import { type HealthCheckResult, passed, unknown, wrongAnswer } from './verdict.ts'
 
 /**
@@ -16,11 +15,11 @@ export async function runScript(
 ): Promise<HealthCheckResult> {
   const [program = '', ...argv] = words
   const isRoot = process.getuid?.() === 0
-  const asUser = isRoot ? await chooseUser(account, probes, deadline) : undefined
+  const asUser = isRoot ? await findScriptUser(account, probes, deadline) : undefined
   if (asUser?.ok === false) return unknown(asUser.text)
   // In the privileged helper, the script must not inherit the capability to read every file.
   const withoutRights = probes.helper && ['--inh-caps=-dac_read_search', '--']
-  const change = asUser?.value ?? withoutRights
+  const change = (asUser && switchTo(asUser.value)) ?? withoutRights
   const result = await (change === undefined
     ? probes.command(program, argv, deadline)
     : probes.command('setpriv', [...change, program, ...argv], deadline))
@@ -38,19 +37,7 @@ export async function runScript(
   return wrongAnswer(`${name} exits with ${exitCode ?? signal}${note}`, '0')
 }
 
-/** Returns the options of setpriv for the user that keepalived runs a script as, or undefined if that is root. */
-async function chooseUser(
-  account: Account | undefined,
-  probes: Pick<Probes, 'command'>,
-  deadline: Deadline,
-): Promise<Outcome<string[] | undefined>> {
-  const { user = usualUser, group } = account ?? {}
-  if (user === 'root') return success(undefined)
-  const entry = await probes.command('getent', ['passwd', '--', user], deadline)
-  if (!entry.ok) return entry
-  const [, , , primaryGroup] = entry.value.stdout.split(':')
-  if (primaryGroup) return success(['--reuid', user, '--regid', group ?? primaryGroup, '--init-groups', '--'])
-  // getent exits with 2 for a missing user. keepalived uses root if only its default user is missing.
-  if (account === undefined && entry.value.exitCode === 2) return success(undefined)
-  return failure('missing', `cannot find the user ${user} of the script`)
+/** Returns the options of setpriv for a user, or undefined for root. keepalived gives it no supplementary groups. */
+function switchTo({ uid, gid }: ScriptUser): string[] | undefined {
+  return uid === 0 && gid === 0 ? undefined : [`--reuid=${uid}`, `--regid=${gid}`, '--clear-groups', '--']
 }

@@ -1,6 +1,7 @@
 /** Imitates how keepalived finds and starts a script. */
 
 import type { FileFacts } from '#files/file-facts.ts'
+import { requiredAccount, usualUser } from '#keepalived-conf/global/account.ts'
 import type { Account, Model, Script } from '#keepalived-conf/model.ts'
 import { changesOf } from '#keepalived-conf/version.ts'
 import type { Outcome } from '#probes/outcome.ts'
@@ -31,12 +32,9 @@ export async function searchProgram(
   return undefined
 }
 
-/** The default user of scripts. If it does not exist, they run as root, or with script security not at all. */
-export const usualUser = 'keepalived_script'
-
-/** The user that a script runs as: set_script_params_array() of keepalived's notify.c. */
-export function accountOf({ account }: Script, { global }: Model): Account {
-  return account ?? global.scriptUser ?? { user: usualUser }
+/** The account that keepalived tries first for a script. */
+export function accountOf(script: Script, { global }: Model): Account {
+  return requiredAccount(script, global) ?? { user: usualUser }
 }
 
 /** The maximum number of bytes that are read of a script. */

@@ -44,4 +44,9 @@ need('keepalived')('as root, the script of a MISC_CHECK', () => {
   test('does not run if its user is missing', async () => {
     expect(await repeat('0:0', 'script_user absent')).toBe('unknown')
   })
+
+  test('without the user keepalived_script, runs as root only without script security', async () => {
+    expect(await repeat('0:0', '')).toBe('passed')
+    expect(await repeat('0:0', 'enable_script_security')).toBe('unknown')
+  })
 })

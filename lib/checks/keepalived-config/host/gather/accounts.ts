@@ -2,8 +2,8 @@
 
 import { groupAlike, type NonEmpty } from '@lvs/host/data'
 import { type Action, fix } from '@lvs/host/findings'
-import { accountOf, usualUser } from '@lvs/host/keepalived'
-import type { Account, Model, Script } from '@lvs/host/keepalived-conf'
+import { accountOf } from '@lvs/host/keepalived'
+import { type Account, type Model, requiredAccount, type Script, usualUser } from '@lvs/host/keepalived-conf'
 import { failure, type Outcome, type Probes, success } from '@lvs/host/probes'
 import type { Deadline } from '@lvs/plugin'
 import { quote } from '@lvs/plugin/text'
@@ -37,18 +37,14 @@ export function otherUserOf(model: Model): string | undefined {
  * keepalived runs none of their scripts: it removes a vrrp_script and a MISC_CHECK, and ignores a notify script.
  */
 export async function lintAccounts(model: Model, has: HasAccount): Promise<HostDiagnostic[]> {
-  const { global } = model
-  // A script without its own user only needs one if script_user or enable_script_security is set. Otherwise root stands in.
-  const needsDefaultUser = global.scriptUser !== undefined || global.scriptSecurity
-  const uses = model.scripts
-    .filter(({ account }) => account !== undefined || needsDefaultUser)
-    .flatMap(script => {
-      const account = accountOf(script, model)
-      const user: AccountUse = { table: 'passwd', name: account.user, account, script }
-      return account.group === undefined
-        ? [user]
-        : [user, { ...user, table: 'group', name: account.group } as const]
-    })
+  const uses = model.scripts.flatMap(script => {
+    const account = requiredAccount(script, model.global)
+    if (account === undefined) return []
+    const user: AccountUse = { table: 'passwd', name: account.user, account, script }
+    return account.group === undefined
+      ? [user]
+      : [user, { ...user, table: 'group', name: account.group } as const]
+  })
   const groups = groupAlike(uses, ({ table, name }) => `${table} ${name}`)
   return (await Promise.all(groups.map(group => lintAccount(group, has)))).flat()
 }
