@@ -40,6 +40,11 @@ const contains = (path: string, pattern: RegExp): boolean =>
 /** Each of these files has a process of its own. The others of `npm test` share processes, because loading the modules takes long. */
 const isolated: string[] = files.filter(path => contains(path, stateful))
 
+/** The same for the system tier. */
+const isolatedSystem: string[] = globSync(system, { cwd: import.meta.dirname }).filter(path =>
+  contains(path, stateful),
+)
+
 /** These files may replace a module or one of its exports, so Vitest must load all modules for them. */
 const mocking: string[] = isolated.filter(path => contains(path, /\bvi\.(?:mock|doMock|spyOn)\b/))
 
@@ -47,7 +52,7 @@ const mocking: string[] = isolated.filter(path => contains(path, /\bvi\.(?:mock|
 const sampled: string[] = files.filter(path => contains(path, /\b(?:takeSample|isSampling|testRecordings)\b/))
 
 /** The files without a tier in their name that the system tier runs. */
-const sweeps: string[] = [...sampled, ...longTests]
+const sweeps: string[] = [...new Set([...sampled, ...longTests])]
 
 const omitted: string[] = process.env.TEST_SAMPLE === '1' ? [...notPlain, ...longTests] : notPlain
 
@@ -151,16 +156,13 @@ export default defineConfig({
           maxWorkers: sharingProcesses.maxWorkers,
         },
       },
-      {
+      ...[
+        { name: 'system', include: system, exclude: isolatedSystem, isolate: false },
+        { name: 'system-isolated', include: isolatedSystem },
+      ].map(files => ({
         extends: true as const,
-        test: {
-          name: 'system',
-          include: system,
-          maxWorkers: 5,
-          server: { deps: { external: [product, helpers] } },
-          sequence: { groupOrder: 1 },
-        },
-      },
+        test: { ...files, ...mostlyWaiting, server: { deps: { external: [product, helpers] } } },
+      })),
       ...Object.entries({ slow, lab }).map(([name, include]) => ({
         extends: true as const,
         test: {

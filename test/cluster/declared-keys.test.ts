@@ -9,14 +9,13 @@ import { replay } from '../checks/readers/replay.ts'
 import { situations } from '../checks/readers/situations.ts'
 import { listBundled } from '../support/bundled.ts'
 import { simulateClock } from '../support/simulated-clock.ts'
-import { takeSample } from '../support/sweep.ts'
 
 simulateClock()
 
 const recordings = readRecordings()
 const ofAgents = Object.entries(situations).filter(([, { call }]) => !call.startsWith('check_vip_ping'))
 
-test.each(takeSample(ofAgents, 6))(
+test.each(ofAgents)(
   'an agent sends only keys of the schema, and loses no value: %s',
   async (title, { call }) => {
     const words = ['check_lvs_cluster', '--agent', '-t', '600', '--call', call]

@@ -1,11 +1,9 @@
-import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { makeStatus } from '../../lib/cluster/commands/status/output/status.ts'
 import { renderStatus } from '../../lib/cluster/commands/status/output/text.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { labRecordings, pairRecordings } from '../lab/runner/recorded.ts'
 import { isHardToRead } from '../support/lines.ts'
-import { isSampling, takeSample } from '../support/sweep.ts'
 import { withModel } from './diagnose.ts'
 import { ask } from './pager/support.ts'
 import { healthy, recorded } from './support.ts'
@@ -30,11 +28,8 @@ function judgeScene(name: string, recording: Snapshot) {
   }
 }
 
-const ofLab = takeSample(labRecordings.list(), 12).map(name => judgeScene(name, labRecordings.open(name)))
-const scenes = [
-  ...ofLab,
-  ...takeSample(pairRecordings.list(), 12).map(name => judgeScene(name, pairRecordings.open(name))),
-]
+const ofLab = labRecordings.list().map(name => judgeScene(name, labRecordings.open(name)))
+const scenes = [...ofLab, ...pairRecordings.list().map(name => judgeScene(name, pairRecordings.open(name)))]
 const alarms = scenes.filter(({ state }) => state !== 'OK')
 
 test('first-lines.txt has the beginning of status and the mails of each scene: read a change aloud', async () => {
@@ -48,10 +43,7 @@ test('first-lines.txt has the beginning of status and the mails of each scene: r
       const mailed = mails.flat().filter(each => !/^ *more: /.test(each))
       return [`# ${name}`, ...head, '', ...mailed, '', ''].join('\n')
     })
-  if (isSampling) {
-    const saved: string = readFileSync(new URL('first-lines.txt', import.meta.url), 'utf8')
-    expect(texts.filter(text => !saved.includes(text))).toEqual([])
-  } else await expect(texts.join('')).toMatchFileSnapshot('first-lines.txt')
+  await expect(texts.join('')).toMatchFileSnapshot('first-lines.txt')
 })
 
 test('each first line has at most 160 characters', () => {
@@ -60,7 +52,7 @@ test('each first line has at most 160 characters', () => {
     whole,
     ...mails.map(([first]) => first),
   ])
-  expect(lines.length).toBeGreaterThan(isSampling ? 25 : 400)
+  expect(lines.length).toBeGreaterThan(400)
   expect(lines.filter((each = '') => each.length > 160)).toEqual([])
 })
 

@@ -4,7 +4,6 @@ import { renderTerminal } from '../../lib/cluster/commands/status/picture/termin
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { loadScenarios } from '../lab/runner/catalog.ts'
 import { recorded } from '../lab/runner/recorded.ts'
-import { takeSample } from '../support/sweep.ts'
 import { diagnoseFaults, withModel } from './diagnose.ts'
 import { listDecisions, shuffle } from './generated/distort.ts'
 
@@ -13,7 +12,7 @@ const scenarios = (await loadScenarios('lvs')).map(({ name, expect: { rule, seco
   faults: [rule, second].filter(Boolean),
 }))
 
-describe.each(takeSample(scenarios, 16))('$name', ({ name, faults }) => {
+describe.each(scenarios)('$name', ({ name, faults }) => {
   let snapshot: Snapshot | undefined
   let status: ReturnType<typeof makeStatus> | undefined
   const getSnapshot = () => (snapshot ??= withModel(recorded(name)))

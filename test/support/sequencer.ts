@@ -4,10 +4,7 @@ import { BaseSequencer } from 'vitest/node'
 /** Files that take longest. They come first, so that no worker waits for one of them at the end. */
 const longest: readonly string[] = [
   ...[
-    'docs/guide',
-    'integration/night/short',
-    // The setup keeps the processors busy, so the files beside it mostly wait.
-    'integration/monitoring-systems/pager',
+    // These mostly wait.
     'integration/binary/build',
     'host/network/arp/arp',
     'integration/binary/vip-ping',
@@ -18,11 +15,8 @@ const longest: readonly string[] = [
     'integration/keepalived/failed-script',
     'security/hostile/sudo',
     // These compute more.
-    'cluster/commands/door/door',
     'integration/keepalived/harmless',
     'integration/packages/deb',
-    'scenarios/pairs/live',
-    'cluster/commands/serve/nagios',
     'security/hostile/limits',
     'security/secrets/markers/cluster',
     // Otherwise these files would come last, and the processors would be idle at the end.

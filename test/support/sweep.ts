@@ -21,3 +21,13 @@ export function bySweep<Value>(short: Value, whole: Value): Value {
 export function byTier<Value>(system: Value, slow: Value): Value {
   return expect.getState().testPath?.endsWith('.slow.test.ts') ? slow : system
 }
+
+/**
+ * With LAB_SEED, returns at most `count` of the live scenarios, and other ones for the next seed. Without it, returns all.
+ * The gate counts its commits for that seed.
+ */
+export function takeTurn<Case>(cases: readonly Case[], count: number): Case[] {
+  const { LAB_SEED } = process.env
+  const turns: number = LAB_SEED === undefined ? 1 : Math.ceil(cases.length / count)
+  return cases.filter((_, at) => at % turns === Number(LAB_SEED ?? 0) % turns)
+}

@@ -1,6 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { shareOf } from '../../../lib/balancers/traffic/traffic.ts'
-import { isSampling, takeSample } from '../../support/sweep.ts'
 import { type Behaviour, Clients, error, type Source } from './clients.ts'
 
 beforeEach(() => void vi.useFakeTimers())
@@ -22,18 +21,13 @@ async function start(source: Source, rate: number, seed?: number): Promise<Clien
   return clients
 }
 
-describe.each(takeSample<Source>(['counters', 'log'], 2))('the judge of %s', source => {
-  test.each(
-    takeSample(
-      [
-        [0.01, 20],
-        [0.02, 5],
-        [0.02, 1],
-        [0.03, 30],
-      ],
-      4,
-    ),
-  )('is quiet for a steady share of %d, at %d requests a second', async (share, rate) => {
+describe.each<Source>(['counters', 'log'])('the judge of %s', source => {
+  test.each([
+    [0.01, 20],
+    [0.02, 5],
+    [0.02, 1],
+    [0.03, 30],
+  ])('is quiet for a steady share of %d, at %d requests a second', async (share, rate) => {
     const clients = new Clients(source, rate)
     clients.behave = failing(share)
     expect(countAlarms(await clients.looks(60, 60))).toBe(0)
@@ -62,7 +56,7 @@ describe.each(takeSample<Source>(['counters', 'log'], 2))('the judge of %s', sou
   ])(
     'finds a share of %d at %d requests a second after %d s, and three runs agree',
     async (share, rate, seconds) => {
-      for (let seed = 1; seed <= (isSampling ? 1 : 10); seed++) {
+      for (let seed = 1; seed <= 10; seed++) {
         const clients = await start(source, rate, seed)
         clients.behave = failing(share)
         clients.wait(seconds)
@@ -160,27 +154,22 @@ describe('a log', () => {
     ({ second, chance }) =>
       chance(0.25) && { path: path(second), ...(second > 90 && second < 1_000 && change) }
 
-  test.each(
-    takeSample<[string, Behaviour]>(
-      [
-        ['a missing script', visit(() => '/app.js', { status: 404 })],
-        ['a missing route', visit(second => `/posts/${Math.floor(second * 10)}`, { status: 404 })],
-        ['one slow page', visit(() => '/search', { ms: 5_000 })],
-        ['the denial of all pages', ({ second }) => second > 90 && second < 1_000 && { status: 403 }],
-        [
-          'the denial of clients that never return',
-          ({ second }) => ({ client: `${second}`, ...(second > 90 && second < 1_000 && { status: 403 }) }),
-        ],
-        [
-          'a loop of redirects',
-          ({ second }) =>
-            second > 90 &&
-            second < 1_000 && { status: 302, path: '/page1', client: `client${Math.floor(second) % 20}` },
-        ],
-      ],
-      6,
-    ),
-  )('shows %s from its begin to its end', async (_, behave) => {
+  test.each<[string, Behaviour]>([
+    ['a missing script', visit(() => '/app.js', { status: 404 })],
+    ['a missing route', visit(second => `/posts/${Math.floor(second * 10)}`, { status: 404 })],
+    ['one slow page', visit(() => '/search', { ms: 5_000 })],
+    ['the denial of all pages', ({ second }) => second > 90 && second < 1_000 && { status: 403 }],
+    [
+      'the denial of clients that never return',
+      ({ second }) => ({ client: `${second}`, ...(second > 90 && second < 1_000 && { status: 403 }) }),
+    ],
+    [
+      'a loop of redirects',
+      ({ second }) =>
+        second > 90 &&
+        second < 1_000 && { status: 302, path: '/page1', client: `client${Math.floor(second) % 20}` },
+    ],
+  ])('shows %s from its begin to its end', async (_, behave) => {
     const clients = Object.assign(new Clients('log', 20), { behave })
     expect((await clients.looks(17, 60)).map(each => Number(each !== undefined)).join('')).toBe(
       `0${'1'.repeat(15)}0`,
@@ -217,104 +206,95 @@ describe('a log', () => {
     expect((await clients.looks(2, 60))[1]?.impact.lasted).toBeGreaterThanOrEqual(45)
   })
 
-  test.each(
-    takeSample<[string, Behaviour, number]>(
-      [
-        [
-          'one client hammers a broken URL',
-          ({ chance }) => chance(0.5) && { ...error, client: 'x', path: '/old' },
-          0,
-        ],
-        [
-          'a scanner causes errors',
-          ({ chance, second }) => chance(0.5) && { ...error, client: 'x', path: `/${second}` },
-          0,
-        ],
-        ['one page fails for everybody', ({ chance }) => chance(0.2) && { ...error, path: '/upload' }, 3],
-        ['the only client gets errors', ({ chance }) => ({ client: 'x', ...(chance(0.5) && error) }), 3],
-        [
-          'one server rejects a page that has worked',
-          ({ server, chance }) =>
-            chance(0.3) ? { path: '/page1', status: server === 'app2' ? 403 : 200 } : { path: '/page2' },
-          3,
-        ],
-        [
-          'one server lacks a new page',
-          ({ server, chance }) => chance(0.3) && { path: '/new', status: server === 'app2' ? 404 : 200 },
-          3,
-        ],
-        ['all pages are rejected', () => ({ status: 400 }), 3],
-        ['all pages are missing', () => ({ status: 404 }), 3],
-        ['the proxy rejects all pages of a pool', () => ({ status: 503, keys: [] }), 3],
-        [
-          'a popular page is removed',
-          ({ chance }) => (chance(0.3) ? { path: '/page1', status: 404 } : { path: '/page2' }),
-          0,
-        ],
-        [
-          'clients ask for missing pages',
-          ({ chance }) => chance(0.8) && { path: '/favicon.ico', status: 404 },
-          0,
-        ],
-        [
-          'bots are denied',
-          ({ chance, second }) => chance(0.9) && { client: `bot${Math.floor(second) % 9}`, status: 403 },
-          0,
-        ],
-        [
-          'one client is banned',
-          ({ chance }) => (chance(0.9) ? { client: 'client1', status: 403 } : { client: 'client2' }),
-          0,
-        ],
-        ['half of the forms are invalid', ({ chance }) => chance(0.5) && { status: 400 }, 0],
-        [
-          'a bot breaks a page with its parameters',
-          ({ chance }) => chance(0.3) && { ...error, client: 'x' },
-          0,
-        ],
-        ['all clients give up', () => ({ status: 499, ms: undefined }), 3],
-        ['most clients give up', ({ chance }) => chance(0.6) && { status: 499, ms: undefined }, 0],
-        ['each login begins with a challenge', ({ chance }) => chance(0.5) && { status: 401 }, 0],
-        ['a limit of the rate meets all clients', ({ chance }) => chance(0.3) && { status: 429 }, 3],
-        [
-          'a limit of the rate meets a crawler',
-          ({ chance }) => chance(0.6) && { status: 429, client: 'client1' },
-          0,
-        ],
-        [
-          'the proxy throttles the two addresses of a CDN',
-          ({ chance }) => ({ client: chance(0.5) ? 'a' : 'b', status: 429, keys: [] }),
-          3,
-        ],
-        [
-          'the proxy throttles many bots',
-          ({ chance, second }) => chance(0.8) && { client: `bot${second}`, status: 429, keys: [] },
-          0,
-        ],
-        [
-          'a crawler asks for old articles',
-          ({ chance, second }) => chance(0.8) && { path: `/a${second}`, status: 404 },
-          0,
-        ],
-        [
-          'bots ask an unknown website for its pages',
-          ({ chance, second }) => chance(0.9) && { client: `bot${second}`, status: 503, keys: [] },
-          0,
-        ],
-        ['a page is gone on purpose', onPage({ status: 410 }), 0],
-        ['a page has moved', onPage({ status: 301 }), 0],
-        ['a new page rejects each upload', ({ chance }) => chance(0.2) && { path: '/new', status: 413 }, 3],
-        ['some uploads are too large', ({ chance }) => chance(0.3) && { status: 413 }, 0],
-        ['a quick page takes 20 s', onPage({ ms: 20_000 }), 3],
-        ['long polls begin', ({ chance }) => chance(0.8) && { path: '/events/1', ms: 25_000 }, 0],
-        ['one server has the long polls', onApp2({ path: '/events/1', ms: 25_000 }), 0],
-        ['one server needs 4 s', onApp2({ ms: 4_000 }), 3],
-        ['all servers need 4 s', () => ({ ms: 4_000 }), 3],
-        ['all servers need 0.5 s', () => ({ ms: 500 }), 0],
-      ],
-      4,
-    ),
-  )('in which %s', async (_, behave, alarms) => {
+  test.each<[string, Behaviour, number]>([
+    [
+      'one client hammers a broken URL',
+      ({ chance }) => chance(0.5) && { ...error, client: 'x', path: '/old' },
+      0,
+    ],
+    [
+      'a scanner causes errors',
+      ({ chance, second }) => chance(0.5) && { ...error, client: 'x', path: `/${second}` },
+      0,
+    ],
+    ['one page fails for everybody', ({ chance }) => chance(0.2) && { ...error, path: '/upload' }, 3],
+    ['the only client gets errors', ({ chance }) => ({ client: 'x', ...(chance(0.5) && error) }), 3],
+    [
+      'one server rejects a page that has worked',
+      ({ server, chance }) =>
+        chance(0.3) ? { path: '/page1', status: server === 'app2' ? 403 : 200 } : { path: '/page2' },
+      3,
+    ],
+    [
+      'one server lacks a new page',
+      ({ server, chance }) => chance(0.3) && { path: '/new', status: server === 'app2' ? 404 : 200 },
+      3,
+    ],
+    ['all pages are rejected', () => ({ status: 400 }), 3],
+    ['all pages are missing', () => ({ status: 404 }), 3],
+    ['the proxy rejects all pages of a pool', () => ({ status: 503, keys: [] }), 3],
+    [
+      'a popular page is removed',
+      ({ chance }) => (chance(0.3) ? { path: '/page1', status: 404 } : { path: '/page2' }),
+      0,
+    ],
+    [
+      'clients ask for missing pages',
+      ({ chance }) => chance(0.8) && { path: '/favicon.ico', status: 404 },
+      0,
+    ],
+    [
+      'bots are denied',
+      ({ chance, second }) => chance(0.9) && { client: `bot${Math.floor(second) % 9}`, status: 403 },
+      0,
+    ],
+    [
+      'one client is banned',
+      ({ chance }) => (chance(0.9) ? { client: 'client1', status: 403 } : { client: 'client2' }),
+      0,
+    ],
+    ['half of the forms are invalid', ({ chance }) => chance(0.5) && { status: 400 }, 0],
+    ['a bot breaks a page with its parameters', ({ chance }) => chance(0.3) && { ...error, client: 'x' }, 0],
+    ['all clients give up', () => ({ status: 499, ms: undefined }), 3],
+    ['most clients give up', ({ chance }) => chance(0.6) && { status: 499, ms: undefined }, 0],
+    ['each login begins with a challenge', ({ chance }) => chance(0.5) && { status: 401 }, 0],
+    ['a limit of the rate meets all clients', ({ chance }) => chance(0.3) && { status: 429 }, 3],
+    [
+      'a limit of the rate meets a crawler',
+      ({ chance }) => chance(0.6) && { status: 429, client: 'client1' },
+      0,
+    ],
+    [
+      'the proxy throttles the two addresses of a CDN',
+      ({ chance }) => ({ client: chance(0.5) ? 'a' : 'b', status: 429, keys: [] }),
+      3,
+    ],
+    [
+      'the proxy throttles many bots',
+      ({ chance, second }) => chance(0.8) && { client: `bot${second}`, status: 429, keys: [] },
+      0,
+    ],
+    [
+      'a crawler asks for old articles',
+      ({ chance, second }) => chance(0.8) && { path: `/a${second}`, status: 404 },
+      0,
+    ],
+    [
+      'bots ask an unknown website for its pages',
+      ({ chance, second }) => chance(0.9) && { client: `bot${second}`, status: 503, keys: [] },
+      0,
+    ],
+    ['a page is gone on purpose', onPage({ status: 410 }), 0],
+    ['a page has moved', onPage({ status: 301 }), 0],
+    ['a new page rejects each upload', ({ chance }) => chance(0.2) && { path: '/new', status: 413 }, 3],
+    ['some uploads are too large', ({ chance }) => chance(0.3) && { status: 413 }, 0],
+    ['a quick page takes 20 s', onPage({ ms: 20_000 }), 3],
+    ['long polls begin', ({ chance }) => chance(0.8) && { path: '/events/1', ms: 25_000 }, 0],
+    ['one server has the long polls', onApp2({ path: '/events/1', ms: 25_000 }), 0],
+    ['one server needs 4 s', onApp2({ ms: 4_000 }), 3],
+    ['all servers need 4 s', () => ({ ms: 4_000 }), 3],
+    ['all servers need 0.5 s', () => ({ ms: 500 }), 0],
+  ])('in which %s', async (_, behave, alarms) => {
     const clients = await start('log', 10)
     clients.behave = behave
     expect(countAlarms(await clients.looks(3, 30))).toBe(alarms)

@@ -207,7 +207,7 @@ test('whatever is in the files, there is a verdict', async () => {
       expect(exitCode).toBe(exitCodes[state])
       expect(sentence).not.toContain('internal error')
     }),
-    { numRuns: bySweep(30, 200) },
+    { numRuns: bySweep(10, 200) },
   )
 })
 

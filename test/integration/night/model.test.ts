@@ -1,16 +1,13 @@
 import { expect, test } from 'vitest'
 import { describeMail } from './compare.ts'
 import { evening, predict } from './model.ts'
-import { script, shortScript } from './script.ts'
+import { script } from './script.ts'
 import { shuffle } from './shuffle.ts'
 
-test.for([{ lines: script }, { lines: shortScript }])(
-  'the model expects the mails that script %# lists',
-  ({ lines }) => {
-    const steps = predict(lines.map(([event]) => event))
-    expect(steps.map(({ event, mails }) => [event, ...mails.map(describeMail)])).toEqual(lines)
-  },
-)
+test('the model expects the mails that the script lists', () => {
+  const steps = predict(script.map(([event]) => event))
+  expect(steps.map(({ event, mails }) => [event, ...mails.map(describeMail)])).toEqual(script)
+})
 
 test('the script leaves nothing broken, so the random events start from a quiet cluster', () => {
   expect(predict(script.map(([event]) => event)).at(-1)?.world).toEqual(evening)

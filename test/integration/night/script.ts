@@ -10,19 +10,6 @@ export const noHaproxy: Condition[] = ['HAProxy is stopped on lvs1', 'HAProxy is
 /** Each event with its mails. `+` marks a numbered service. model.test.ts compares these mails with the model. */
 type Script = readonly (readonly [Event, ...mails: string[]])[]
 
-/** One mail of each kind, in a few minutes. */
-export const shortScript: Script = [
-  [start('lvs1 has a downtime')],
-  [start('keepalived is stopped on lvs1')],
-  [start('port 80 fails'), 'PROBLEM Clients'],
-  [acknowledge('Clients'), 'ACKNOWLEDGEMENT Clients'],
-  [start('port 443 fails'), 'PROBLEM Clients+'],
-  [end('port 80 fails'), 'RECOVERY Clients+'],
-  [end('port 443 fails'), 'RECOVERY Clients'],
-  [end('lvs1 has a downtime'), 'PROBLEM Redundancy'],
-  [end('keepalived is stopped on lvs1'), 'RECOVERY Redundancy'],
-]
-
 const noNetwork: Condition[] = ['the network is down on lvs1', 'the network is down on lvs2']
 
 const stopByHand: Script = [

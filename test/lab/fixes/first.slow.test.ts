@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { explainAll } from '../../cluster/diagnose.ts'
 import { need } from '../../support/need.ts'
+import { takeTurn } from '../../support/sweep.ts'
 import { type Listed, loadScenarios } from '../runner/catalog.ts'
 import { hasFault, play } from '../runner/play.ts'
 import { readSnapshot } from '../runner/recorded.ts'
@@ -16,7 +17,7 @@ const scenarios: Listed[] = (await loadScenarios('lvs')).filter(each => hasFault
 
 need('lab', 'binaries')('the first printed fix alone brings the clients back', () => {
   const pool = makeTestPool()
-  for (const scenario of scenarios)
+  for (const scenario of takeTurn(scenarios, 3))
     test(scenario.name, { timeout: 1_800_000 }, async () => {
       const { outcome, note } = (await play(pool, scenario, { only: 'status' })).recording.followed ?? {}
       expect(`${outcome}: ${note}`).toMatch(/^(?:fixed|in words)/)

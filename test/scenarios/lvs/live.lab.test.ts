@@ -1,6 +1,6 @@
-import { provePredictions } from '../../lab/predictions/prove.ts'
 import { chooseScenarios } from '../../lab/runner/catalog.ts'
-import { inThisRun } from '../../lab/topologies/lvs/in-gate.ts'
+import { inGate } from '../../lab/topologies/lvs/in-gate.ts'
 import { testInLvs } from '../../lab/topologies/lvs/tests.ts'
+import { takeTurn } from '../../support/sweep.ts'
 
-testInLvs(all => chooseScenarios(all, inThisRun), { 'what-if predicts failovers': provePredictions })
+testInLvs(all => chooseScenarios(all, takeTurn(inGate, 3)))

@@ -1,4 +1,5 @@
 import { loadScenarios } from '../../lab/runner/catalog.ts'
 import { testLive } from '../../lab/runner/tests.ts'
+import { takeTurn } from '../../support/sweep.ts'
 
-testLive(await loadScenarios('shapes'))
+testLive(takeTurn(await loadScenarios('shapes'), 5))

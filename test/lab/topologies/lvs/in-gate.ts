@@ -8,10 +8,3 @@ export const inGate: readonly string[] = [
   ...['wrong-page', 'certificate-expired', 'ping-filtered-on-director'],
   'failover',
 ]
-
-const { LAB_SEED } = process.env
-
-/** With LAB_SEED, the lab tier only plays every third one. The gate counts its commits for that, so three in a row play all. */
-export const inThisRun: readonly string[] = inGate.filter(
-  (_, at) => LAB_SEED === undefined || at % 3 === Number(LAB_SEED) % 3,
-)

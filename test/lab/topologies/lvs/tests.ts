@@ -12,7 +12,7 @@ import { lvs } from './topology.ts'
 type Operations = Readonly<Record<string, (cluster: Cluster) => Promise<Done>>>
 
 /** Plays the operations and the chosen scenarios under the single checks, in the same clusters. */
-export function testInLvs(choose: (all: Listed[]) => Listed[], operations: Operations): void {
+export function testInLvs(choose: (all: Listed[]) => Listed[], operations: Operations = {}): void {
   need(...lvs().needs)('a real cluster', async () => {
     const all: Listed[] = await loadScenarios('lvs', (await playedKeepalived()).version)
     const chosen: Listed[] = choose(all.filter(each => each.expect.second === undefined))
