@@ -1,5 +1,4 @@
-import { loadOccurrences, type OccurrenceOptions } from '../../lib/cluster/collect/occurrences.ts'
-import { takeOver } from '../../lib/cluster/collect/whole-cluster.ts'
+import { loadOccurrences, type OccurrenceOptions, takeOver } from '../../lib/cluster/collect/occurrences.ts'
 import { clusterOptions } from '../../lib/cluster/load/options/options.ts'
 import { evaluateRun } from '../../lib/cluster/run/evaluate-run.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'

@@ -10,7 +10,7 @@ import { selectOtherServers } from '../../lib/cluster/load/plan/other-servers.ts
 import { assessStart, changeDirector } from '../../lib/cluster/predict/assess.ts'
 import { predictStop } from '../../lib/cluster/predict/planned-work.ts'
 import { stateOf } from '../../lib/cluster/predict/prediction.ts'
-import { judgeCutConnections } from '../../lib/cluster/predict/services/broken-connections.ts'
+import { judgeCutConnections } from '../../lib/cluster/predict/services/cut-connections.ts'
 import type { Description } from '../../lib/cluster/wire/description/description.ts'
 import { readDescription } from '../../lib/cluster/wire/description/read.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'

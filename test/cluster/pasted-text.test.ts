@@ -9,7 +9,7 @@ import type { ProxyReader, RunningProxy } from '../../lib/balancers/proxy/proxy.
 import { readConfig } from '../../lib/balancers/proxy/running.ts'
 import { answerBoot } from '../../lib/cluster/agent/boot/answer.ts'
 import { readSite } from '../../lib/cluster/load/file/read-site.ts'
-import { explainBootLoss } from '../../lib/cluster/predict/reboot/judge.ts'
+import { explainBootLoss } from '../../lib/cluster/predict/reboot/sentences.ts'
 import { runCheck } from '../../lib/cluster/registry.ts'
 import { readBootAnswer } from '../../lib/cluster/wire/boot.ts'
 import { parseRulesFile } from '../../lib/host/ipvs/parse/rules-file.ts'

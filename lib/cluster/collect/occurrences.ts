@@ -9,6 +9,9 @@ import * as z from 'zod'
 import { type ClusterOptions, isService } from '#load/options/options.ts'
 import type { StatusOptions } from '#load/options/status-options.ts'
 import { joinOccurrenceFiles } from '#migrate/occurrences.ts'
+import { hasTakenOver } from '#wire/handover.ts'
+import { unpackHandover } from '#wire/handover-content.ts'
+import { identifyOccurrence } from '#wire/occurrence-times.ts'
 import { type Occurrence, type Occurrences, occurrencesSchema } from '#wire/occurrences.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { clusterFiles } from '#wire/stored-files.ts'
@@ -120,4 +123,31 @@ async function loadMigrated(layout: Layout, key: ClusterKey, probes: StateFilePr
     ).load(),
   )
   return occurrencesSchema.safeParse(joined).data ?? { list: [] }
+}
+
+/**
+ * Merges the occurrences that another monitoring node has handed over with a service. Those of this node may be old or missing.
+ * `about` names the service, and `handover` is a line of its last output. `hasTakenOver`: this node has written that line itself.
+ * `terms` saves when this node has taken each service over, by which it recognizes its own lines.
+ */
+export function takeOver(
+  earlier: LoadedOccurrences,
+  options: ClusterOptions,
+  now: number,
+): LoadedOccurrences {
+  const { occurrences: own = { list: [] }, observer } = earlier
+  const { about, handover } = options
+  if (about === undefined || hasTakenOver(own, options)) return earlier
+  // `observer` identifies the user who has queried a source. The user of the other node may have another id.
+  const handed: Occurrence[] = unpackHandover(handover?.packed).occurrences.map(occurrence =>
+    occurrence.observer === undefined ? occurrence : { ...occurrence, observer },
+  )
+  const replaced = new Set(handed.map(identifyOccurrence))
+  // A `silence` is an alarm about vanished clients. If the other node has ended one, it hands no entry over.
+  const isEnded = ({ silence }: Occurrence): boolean => !!silence && about === 'clients' && !!handover?.packed
+  const kept: Occurrence[] = own.list.filter(
+    each => !replaced.has(identifyOccurrence(each)) && !isEnded(each),
+  )
+  const list: Occurrence[] = [...handed, ...kept]
+  return { ...earlier, occurrences: { ...own, list, terms: { ...own.terms, [about]: now } } }
 }

@@ -6,30 +6,19 @@
  */
 
 import { isPaused } from '@lvs/balancers/pools'
-import { isListedInExplains } from '@lvs/checks/rules'
 import { namesOf } from '@lvs/host/data'
-import { type ClusterComponent, fix } from '@lvs/host/findings'
-import {
-  findPriority,
-  isSameTracker,
-  listWatches,
-  type SimulatedCluster,
-  type SimulatedDirector,
-  simulateEvent,
-} from '@lvs/host/simulation'
+import { fix } from '@lvs/host/findings'
+import { type SimulatedCluster, type SimulatedDirector, simulateEvent } from '@lvs/host/simulation'
 import type { Gap } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
 import { type Cluster, hasConfiguration } from '#model/cluster.ts'
-import { findRole } from '#model/hosts.ts'
 import type { Director, Vip } from '#model/parts.ts'
-import type { Concern, Problem } from '#model/problem.ts'
+import type { Concern } from '#model/problem.ts'
 import { addFollowers } from '#model/situation.ts'
 import { listProxyTrees } from '#model/trees.ts'
-import { covers } from '#predict/broken.ts'
 import { contradictsRoles, listGeneralDoubts } from '#predict/doubts.ts'
 import { predictDirectorFailures, predictFailures, predictServerFailures } from '#predict/failures.ts'
 import { findSimulated } from '#predict/moves.ts'
-import { hasKeepalived } from '#predict/other-servers.ts'
 import type { Prediction } from '#predict/prediction.ts'
 import { adviseUpgrade, makeGap } from '#predict/sentences.ts'
 import {
@@ -38,9 +27,10 @@ import {
   keyOf,
   makeOutlook,
 } from '#predict/single-failures/simulate.ts'
-import type { ReasonId } from '#rules/concerns.ts'
-import { type FailoverRule, ofElection, ofServers } from '#rules/failover.ts'
-import { findLinks, findRule, hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
+import type { FailoverRule } from '#rules/failover.ts'
+import { hasTrait } from '#rules/rule-index.ts'
+import { lacksBackends, repeatsFault } from './repeated-faults.ts'
+import { listUnsettledRoles } from './unsettled-roles.ts'
 
 /** The failover risks that raise an alarm (`weaknesses`), and what could not be predicted (`unseen`). */
 export interface FailoverRisks extends Pick<FailoverOutlook, 'weaknesses' | 'unseen'> {
@@ -259,134 +249,4 @@ function isSyncUnproven({ situation: { directors } }: Cluster): boolean {
   return directors.every(
     ({ model, kernel }) => model.global.syncDaemon !== undefined && !kernel?.sample?.endedCopies,
   )
-}
-
-/** The kinds of subject by which a concern is compared with a problem. */
-const subjects = ['vips', 'services', 'websites', 'trackers'] as const
-
-/**
- * The components whose faults lead to a concern with this `reason`; none for any other. Without a reason, its rule names them.
- */
-const origins: Readonly<Partial<Record<ReasonId, readonly ClusterComponent[]>>> = {
-  FAULT: ofElection,
-  deaf: ['adverts'],
-  'no such instance': ofElection,
-  'sync group': ofElection,
-  'not run': ['tracker'],
-  'tracker ignored': ['tracker'],
-  table: ofServers,
-}
-
-function listOrigins({ rule }: Concern): readonly ClusterComponent[] | undefined {
-  return findRule('check_lvs_failover', rule)?.followsFrom
-}
-
-/** True if a concern says that a pool of a proxy would have too few servers. All such rules share the array `ofServers`. */
-function lacksBackends(concern: Concern): boolean {
-  return concern.about.backEnds !== undefined && listOrigins(concern) === ofServers
-}
-
-/**
- * True if a concern only repeats a present fault, and would not remain after its repair. `isPresent`: clients have it already.
- * The `reason` of a concern is a word such as `deaf`, or the rule id of the problem from which it follows.
- */
-function repeatsFault(concern: Concern, problems: readonly Problem[]): boolean {
-  const { state, about, values: { reason, isPresent } = {} } = concern
-  if (isPresent) return true
-  if (state === 'OK' || state === 'UNKNOWN') return false
-  if (problems.some(problem => problem.rule === reason || explains(problem, concern))) return true
-  // The pools of a proxy are simulated as they are, and they may share their servers.
-  if (about.backEnds !== undefined)
-    return lacksBackends(concern) && problems.some(({ rule }) => hasTrait(rule, 'of backend'))
-  const causes: Problem[] = problems.filter(problem => mayCause(problem, concern))
-  // A concern about several things is new unless a problem covers each of them.
-  return (
-    causes.length > 0 &&
-    subjects.every(kind =>
-      (about[kind] ?? []).every(name => causes.some(cause => covers(cause.about[kind], name))),
-    )
-  )
-}
-
-/**
- * True if the rule of a problem lists the concern under `explains`, as `RULE` or `RULE:REASON`, and they share their subjects.
- * A concern about servers has a `cause` instead of a `reason`. A problem without a list of subjects `covers` all.
- */
-function explains(problem: Problem, { rule, about, values = {} }: Concern): boolean {
-  return (
-    isListedInExplains(findLinks(problem.check, problem), { rule, variant: values.reason ?? values.cause }) &&
-    subjects.every(
-      kind => !about[kind]?.length || about[kind].some(name => covers(problem.about[kind], name)),
-    )
-  )
-}
-
-/** True if a problem `shows` the failure of a component that leads to this concern, or makes one fail (`breaks`). */
-function mayCause(problem: Problem, concern: Concern): boolean {
-  const { about, values: { reason } = {} } = concern
-  const parts: readonly ClusterComponent[] = (reason ? origins[reason] : listOrigins(concern)) ?? []
-  // The IPVS tables are simulated as configured, so only a mistake in a file changes them.
-  const isSimulated: boolean = about.services === undefined || isMistakeInFile(problem.check, problem.rule)
-  return isSimulated && parts.some(part => problem.shows === part || problem.breaks?.includes(part))
-}
-
-/** Lists the reasons why the roles of the directors are broken or changing. `stuck` instances need a restart of keepalived. */
-function* listUnsettledRoles(cluster: Cluster): Generator<string> {
-  const { situation, directors, leaderships, problems } = cluster
-  for (const { name, keepalived } of situation.directors) {
-    if (keepalived === 'host down') yield `${name} is down`
-    if (keepalived === 'unknown' && problems.some(({ host }) => host === name))
-      yield `the roles of ${name} are unknown`
-    if (keepalived === 'stopped' && hasKeepalived(cluster.findDirector(name)))
-      yield `keepalived is not running on ${name}`
-  }
-  for (const { host } of problems.filter(contradictsRoles))
-    yield `the VIPs of ${host} may not follow its roles`
-  for (const director of situation.directors) {
-    // A script that only the leader of a database passes always fails on the other directors.
-    const failing = director.failing.filter(({ name }) => !leaderships.some(({ script }) => script === name))
-    for (const watch of director.model.instances.flatMap(listWatches))
-      if (failing.some(ref => isSameTracker(ref, watch)))
-        yield `${watch.name} already fails on ${director.name}`
-  }
-  const vipOwners = Map.groupBy(
-    directors.flatMap(({ instances }) => instances.or([]).flatMap(({ held }) => held)),
-    vip => vip,
-  )
-  for (const { name: host, instances, stuck } of directors)
-    for (const instance of instances.or([])) {
-      const { name, held, notHeld, isJustTaken } = instance
-      if (findRole(instance) === 'FAULT' || stuck.includes(name)) yield `${name} is in FAULT state on ${host}`
-      if (isJustTaken) yield `${host} has just become MASTER of ${name}`
-      for (const vip of [...held, ...notHeld]) {
-        const { length } = vipOwners.get(vip) ?? []
-        if (length > 1) yield `several directors have ${vip}`
-        if (length === 0 && cluster.findVip(vip).isCertain) yield `no director has ${vip}`
-      }
-    }
-  yield* listDueTakeovers(cluster)
-}
-
-/**
- * Lists the directors that have come back, and will take a VIP when their preempt_delay has ended.
- * The first VIP identifies an instance across directors. Without a MASTER, no priority exceeds the default of 255.
- */
-function listDueTakeovers({ situation: { directors } }: Cluster): string[] {
-  const all = directors.flatMap(({ name: host, model, instances }) =>
-    model.instances.flatMap(({ name, candidate, vips: [vip] }) =>
-      candidate ? { key: vip?.address ?? name, host, role: instances[name]?.role, candidate } : [],
-    ),
-  )
-  const masters = new Map(
-    all.flatMap(({ key, role, candidate }) => (role === 'MASTER' ? [[key, findPriority(candidate)]] : [])),
-  )
-  return all
-    .filter(
-      ({ key, role, candidate }) =>
-        role === 'BACKUP' &&
-        candidate.preemptDelay &&
-        !candidate.nopreempt &&
-        findPriority(candidate) > (masters.get(key) ?? 255),
-    )
-    .map(({ host }) => `${host} waits for its preempt_delay`)
 }

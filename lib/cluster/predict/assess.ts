@@ -47,7 +47,7 @@ import {
 } from './prediction.ts'
 import { judgePresent } from './present-problems.ts'
 import { judgeStandbyData } from './replicas.ts'
-import { judgeCutConnections } from './services/broken-connections.ts'
+import { judgeCutConnections } from './services/cut-connections.ts'
 
 /**
  * Predicts what clients get after `events`. `question` names the prediction: each kind but `fail` is planned work.

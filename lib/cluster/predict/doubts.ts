@@ -91,7 +91,7 @@ export function listGeneralDoubts(cluster: Cluster): Concern[] {
   if (isFilesOnly)
     return (
       problems
-        // A file that drops packets to a VIP (`arrival`) is no general doubt: path/follow.ts reports that for each service.
+        // A file that drops packets to a VIP (`arrival`) is no general doubt: path/drops.ts reports that for each service.
         .filter(({ state, breaks }) => state !== 'WARNING' && !breaks?.includes('arrival'))
         .slice(0, 1)
         .map(fromProblem)

@@ -19,7 +19,7 @@ const riskUnless = (design: string, when: string, followsFrom?: readonly Cluster
  * The rules of check_lvs_failover. Each id is that of a concern in lib/cluster/predict/.
  * No client is affected yet, so none is CRITICAL.
  * `of draining`: weight 0 in keepalived.conf can cause the risk. The state `advice` is OK, and WARNING with --strict.
- * Use `ofServers` itself and no copy, because diagnose/failover-risks.ts recognizes these rules by that array.
+ * Use `ofServers` itself and no copy, because diagnose/repeated-faults.ts recognizes these rules by that array.
  */
 export const failoverRules = {
   'vip-would-stay': riskUnless(

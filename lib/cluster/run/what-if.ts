@@ -1,11 +1,10 @@
 /** Answers the questions of `lvs-checks what-if`. */
 
-import { findNamed, namesOf } from '@lvs/host/data'
+import { namesOf } from '@lvs/host/data'
 import { fix, orElse } from '@lvs/host/findings'
 import { failure } from '@lvs/host/probes'
-import { listTracked } from '@lvs/host/simulation'
 import { UserError } from '@lvs/objects/site'
-import { advise, joinWords, plural, quote, quoteWord } from '@lvs/plugin/text'
+import { joinWords, plural, quoteWord } from '@lvs/plugin/text'
 import type { Context } from '#agent/run-check.ts'
 import type { AskedCluster } from '#collect/agents.ts'
 import { askAboutBoot } from '#collect/boot.ts'
@@ -13,19 +12,17 @@ import { readFiles } from '#collect/files.ts'
 import { surveyWhole } from '#collect/whole-cluster.ts'
 import type { ClusterOptions } from '#load/options/options.ts'
 import { assumeHealthyHosts, type Cluster, hasConfiguration, makeCluster } from '#model/cluster.ts'
-import type { ClusterRealServer, Director } from '#model/parts.ts'
 import { addDirectors } from '#predict/assess.ts'
-import { type FailureEvent, predictFailure, predictFailures } from '#predict/failures.ts'
-import { findSimulated } from '#predict/moves.ts'
-import { hasKeepalived } from '#predict/other-servers.ts'
+import { predictFailure, predictFailures } from '#predict/failures.ts'
 import { addReturn, predictReboot, predictStop, scheduleDowntime } from '#predict/planned-work.ts'
 import type { Prediction } from '#predict/prediction.ts'
 import { addAssumptions } from '#predict/programs.ts'
 import { judgeRebootOutcome } from '#predict/reboot/judge.ts'
-import { predictServerFailure, predictServerStop } from '#predict/services/server.ts'
-import { findSubject, listSubjects, type ServerOrHost } from '#predict/services/subjects.ts'
+import { predictServerFailure } from '#predict/services/server.ts'
+import { predictServerStop } from '#predict/services/stop/predict.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { askReload, askRestart } from './collect-for-reload.ts'
+import { findBackend, findHost, findKeepalived, isDirector, readFailure } from './what-if-subjects.ts'
 
 /**
  * The options of `what-if`. At most one of `fail`, `stop`, `reboot`, `restart` and `reload` is set.
@@ -197,14 +194,6 @@ async function answer(
   return addAssumptions(fail.length > 0 ? predictNamed(fail, cluster) : predictFailures(cluster), cluster)
 }
 
-/** Returns the name of the director that `word` names. Throws a UserError if it has no keepalived. */
-function findKeepalived(option: string, word: string, cluster: Cluster): string {
-  // `true`: the host must be a director.
-  const { name } = findHost(option, word, cluster, true)
-  if (hasKeepalived(cluster.findDirector(name))) return name
-  throw new UserError(`cannot tell: ${option} is about keepalived, but ${name} has none`)
-}
-
 /** Predicts the failures of --fail together. Only a real server has `addresses`: the other values are failures of directors. */
 function predictNamed(words: readonly string[], cluster: Cluster): Prediction[] {
   const named = words.map(word => readFailure(word, cluster))
@@ -215,56 +204,4 @@ function predictNamed(words: readonly string[], cluster: Cluster): Prediction[] 
   if (server !== undefined || first === undefined)
     throw new UserError('--fail takes one real server, or any failures of directors')
   return [predictFailure(cluster, [first, ...others])]
-}
-
-/**
- * Parses a value of --fail into a failure of a director, or a real server.
- * An IPv6 address and a tracker may both contain colons.
- */
-function readFailure(word: string, cluster: Cluster): FailureEvent | ClusterRealServer {
-  const names = listNames(cluster)
-  // Split at the end or at the last colon that leaves a known host name.
-  const cuts = [word.length, ...[...word.matchAll(/:/g)].map(({ index }) => index).toReversed()]
-  const cut = cuts.find(at => names.has(word.slice(0, at))) ?? cuts[1] ?? word.length
-  const host = findHost('--fail', word.slice(0, cut), cluster)
-  if (cut === word.length) return isDirector(host) ? { host: host.name } : host
-  const name = word.slice(cut + 1)
-  const director = findSimulated(cluster.situation, host.name)
-  if (!isDirector(host) || director === undefined)
-    throw new UserError(`--fail: ${host.name} is a real server, so it has no trackers`)
-  const tracked = listTracked(director)
-  const tracker = findNamed(tracked, name)
-  if (tracker !== undefined) return { host: host.name, tracker }
-  if (tracked.length === 0)
-    throw new UserError(`--fail: the trackers of ${host.name} are unknown`, host.silence?.hint)
-  const known = namesOf(tracked)
-  const advice = advise(name, known, 'lvs-checks what-if lists all failures')
-  throw new UserError(`--fail: ${host.name} does not track ${quote(name)}, ${advice}`)
-}
-
-type AnyHost = Director | ClusterRealServer
-
-const isDirector = (host: AnyHost): host is Director => 'keepalived' in host
-
-/** Each host by its name and its addresses. A director that is a real server too counts as a director. */
-function listNames({ directors, realServers }: Cluster): Map<string, AnyHost> {
-  return new Map(
-    [...realServers, ...directors].flatMap(host =>
-      [...host.addresses, host.name].map(name => [name, host] as const),
-    ),
-  )
-}
-
-/** Returns the backend of a proxy that `word` names. Undefined for a director or a real server, which have an agent. */
-function findBackend(word: string, cluster: Cluster): ServerOrHost | undefined {
-  return listNames(cluster).has(word) ? undefined : findSubject(word, cluster)
-}
-
-function findHost(option: string, name: string, cluster: Cluster, mustBeDirector = false): AnyHost {
-  const found = listNames(cluster).get(name)
-  if (found !== undefined && (isDirector(found) || !mustBeDirector)) return found
-  const hosts = [...cluster.directors, ...(mustBeDirector ? [] : listSubjects(cluster))]
-  const names = namesOf(hosts)
-  const advice = advise(name, names, 'lvs-checks status shows their names')
-  throw new UserError(`${option}: unknown ${mustBeDirector ? 'director' : 'host'} ${quote(name)}, ${advice}`)
 }

@@ -49,16 +49,12 @@ export const directReaders: readonly string[] = [
   'checks/vip-conflict/requests/gather/missing-program.ts',
   // If it cannot read the mounts, the output keeps the alarm state.
   'cluster/save/alarm-state.ts',
-  // Without the command line, it still reports the full disk.
-  'cluster/agent/resources/gather.ts',
   'checks/shared/requests/http/gather/secrets.ts',
   'checks/shared/requests/tls/gather.ts',
   'cluster/agent/boot/find/services.ts',
-  'cluster/agent/describe/describe-self.ts',
   'cluster/collect/share-routes.ts',
   'cluster/agent/nrpe-calls.ts',
-  'cluster/agent/own-host.ts',
-  'cluster/agent/settings/gather.ts',
+  'cluster/agent/settings/proxies.ts',
   'cluster/agent/settings/probe-recorder.ts',
   // It only sums the bytes up, and sends no sum if a file is unreadable.
   'cluster/agent/settings/scripts.ts',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { reuseDescription } from '../../../lib/cluster/agent/describe/describe-self.ts'
+import { reuseDescription } from '../../../lib/cluster/agent/describe/reuse-description.ts'
 import type { DescriptionInput } from '../../../lib/cluster/agent/describe/write-self.ts'
 import { readConfigOf } from '../../../lib/host/keepalived-conf/read.ts'
 import type { ConfigFiles, SourceFile } from '../../../lib/host/keepalived-conf/sources.ts'

@@ -7,7 +7,7 @@ import { findVerdict } from '../../../lib/cluster/commands/what-if/output/verdic
 import { clusterOptions } from '../../../lib/cluster/load/options/options.ts'
 import type { Cluster as Observed } from '../../../lib/cluster/model/cluster.ts'
 import { type Prediction, stateOf } from '../../../lib/cluster/predict/prediction.ts'
-import { predictServerStop } from '../../../lib/cluster/predict/services/server.ts'
+import { predictServerStop } from '../../../lib/cluster/predict/services/stop/predict.ts'
 import { askReload } from '../../../lib/cluster/run/collect-for-reload.ts'
 import { success } from '../../../lib/host/probes/outcome.ts'
 import type { CommandOutcome } from '../../../lib/host/probes/programs/command.ts'

@@ -6,25 +6,18 @@
 import { resolve } from 'node:path'
 import { listEntrances, listProxiedPorts, listWithoutDefault } from '@lvs/balancers/proxy'
 import {
-  compare,
-  type DirectorSetup,
   findLoad,
   findLoadedModel,
   findNewest,
-  findOtherServers,
   kernelTable,
   lacksKeepalived,
   noKeepalived,
-  type SavedIpvsEntry,
-  trackIpvsEntries,
 } from '@lvs/checks/facts'
 import { type DirectorOptions, directorOptions } from '@lvs/checks/options'
-import { version } from '@lvs/checks/runtime'
 import { addressesOf, isLoopbackAddress, networkOf, vipsOf } from '@lvs/host/addresses'
 import { undefinedIfEmpty } from '@lvs/host/data'
 import { readHostName } from '@lvs/host/files'
 import { fix, inspect } from '@lvs/host/findings'
-import { toVirtualServer } from '@lvs/host/ipvs'
 import { findKeepalived, startsAtBoot } from '@lvs/host/keepalived'
 import {
   type ConfigFiles,
@@ -42,12 +35,12 @@ import {
 } from '@lvs/host/keepalived-conf'
 import { readDevices, readLocalAddresses, readSockets } from '@lvs/host/network'
 import { failure, forFirstReading, type Outcome, type Probes, success, valueIfOk } from '@lvs/host/probes'
-import { openStored, type StateFileProbes } from '@lvs/host/state'
 import type { Deadline } from '@lvs/plugin'
 import { quoteWord, splitWords } from '@lvs/plugin/text'
 import { maxListed } from '#wire/description/list-limits.ts'
-import { clusterFiles } from '#wire/stored-files.ts'
 import { parseCall } from '../parse-call.ts'
+import { describeOthers } from './other-servers.ts'
+import { reuseDescription } from './reuse-description.ts'
 import type { DescriptionInput } from './write-self.ts'
 
 /**
@@ -252,107 +245,4 @@ export function selectAddresses(
     ...addresses,
   ])
   return [...ranked].slice(0, maxListed.addresses)
-}
-
-/**
- * Returns the stored description if it was made of the same files and facts. Otherwise it writes and stores a new one.
- * A director sends its description in each run, but it seldom changes, and writing it needs the schemas and the compression.
- * @param now milliseconds since the epoch
- */
-export async function reuseDescription(
-  { files, ...host }: DescriptionInput,
-  write: () => Promise<string>,
-  probes: StateFileProbes,
-  now: number,
-): Promise<string> {
-  // The key of the stored text. The period of time in it makes the agent write a new description once in each `lifetime`.
-  const { read: _, sources, ...aboutFiles } = files ?? {}
-  const parts = [
-    version,
-    Math.floor(now / clusterFiles.ownDescription.lifetime),
-    host,
-    aboutFiles,
-    sources?.main,
-    [...(sources?.includes ?? [])],
-  ]
-  const head: string = `${makeFingerprint(JSON.stringify(parts))} `
-  const file = openStored(clusterFiles.ownDescription, '', probes)
-  const stored: string | undefined = await file.load()
-  if (stored?.startsWith(head) && stored.endsWith('\n')) return stored.slice(head.length)
-  const description: string = await write()
-  await file.save(head + description)
-  return description
-}
-
-/**
- * Returns a 64-bit hash. Only a user who has read the files can read the state directory, so the hash need not resist an
- * attack. node:crypto is slow to load.
- */
-function makeFingerprint(text: string): string {
-  let [first, second] = [0x81_1c_9d_c5, 0]
-  for (let at = 0; at < text.length; at++) {
-    first = Math.imul(first ^ text.charCodeAt(at), 0x1_00_01_93)
-    second = Math.imul(second ^ (second >>> 15) ^ first, 0x5b_d1_e9_95)
-  }
-  return `${first >>> 0}-${second >>> 0}`
-}
-
-/** An entry that has left the IPVS table counts as gone `recently` for so long. */
-const recentMs: number = 3_600_000
-
-/**
- * Returns the virtual servers that keepalived does not manage, or undefined if there are none: those that a rules file of
- * ipvsadm declares, and the other entries of the IPVS table (`strays`), also those that have left it since an earlier run.
- * @param isLoaded keepalived uses its present files
- */
-async function describeOthers(
-  director: DirectorSetup,
-  isLoaded: boolean,
-  probes: Probes,
-  deadline: Deadline,
-): Promise<OtherServer[] | undefined> {
-  const found = await findOtherServers(director, probes, deadline)
-  if (found === undefined) return undefined
-  const { declared, entries } = found
-  const { global, virtualServers } = director.model
-  const configured = { global, virtualServers: [...virtualServers, ...declared] }
-  const now: number = deadline.today()
-  const selectUndeclared = (services: readonly SavedIpvsEntry[]): SavedIpvsEntry[] => {
-    const strays = new Set(
-      services.length === 0 ? [] : compare(configured, { source: 'save', services }).strays,
-    )
-    return services.filter(service => strays.has(service))
-  }
-  // Until its next reload, keepalived keeps an entry that has left its file. So no new entry is learned as foreign until then.
-  const mayBeOfKeepalived: boolean =
-    !isLoaded && director.running?.children.some(({ role }) => role === 'checkers') === true
-  const known = await trackIpvsEntries(
-    entries,
-    { now, select: selectUndeclared, learns: !mayBeOfKeepalived },
-    probes,
-  )
-  const all: OtherServer[] = [
-    ...declared.map(block => ({ ...block, origin: 'rules file' as const })),
-    ...known.entries.map(entry => describeEntry(entry, now)),
-  ]
-  return undefinedIfEmpty(all)
-}
-
-/** Describes an entry of the IPVS table. It omits the weights, because a description must not change with each health check. */
-function describeEntry(entry: SavedIpvsEntry, now: number): OtherServer {
-  const findGone = (seen: number = now): OtherServer['gone'] =>
-    seen === now ? undefined : now - seen < recentMs ? 'recently' : 'long ago'
-  const { sorryServer: _, realServers, ...block } = toVirtualServer(entry, 'table', kernelTable)
-  const times = new Map(entry.servers.map(({ address, port, seen }) => [`${address} ${port}`, seen]))
-  return {
-    ...block,
-    origin: 'table',
-    isUnused: entry.isUsed ? undefined : true,
-    gone: findGone(entry.seen),
-    realServers: realServers.map(server => ({
-      ...server,
-      weight: 1,
-      gone: findGone(times.get(`${server.address} ${server.port}`)),
-    })),
-  }
 }

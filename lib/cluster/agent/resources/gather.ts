@@ -3,7 +3,6 @@
  * New errors in a log point to a resource, and its present state confirms that, so the alarm ends with the repair.
  */
 
-import { basename } from 'node:path'
 import { balancers } from '@lvs/balancers/pools'
 import {
   type FoundProxy,
@@ -20,25 +19,22 @@ import {
   type LocalServerFacts as LocalFacts,
   readOpenFiles,
 } from '@lvs/checks/facts'
-import { orderBy } from '@lvs/host/data'
-import { readTextOrEmpty } from '@lvs/host/files'
 import { readUnitLog } from '@lvs/host/log'
-import { type CounterRise, findRises, presentSeconds, readKernelCounters } from '@lvs/host/network'
-import { formats, type Probes, readProgramOutput, restrictProbes, valueIfOk } from '@lvs/host/probes'
-import type { Deadline } from '@lvs/plugin'
+import { findRises } from '@lvs/host/network'
+import { restrictProbes } from '@lvs/host/probes'
 import { sumBy } from 'es-toolkit/math'
 import type { Context } from '../run-check.ts'
+import { markDataDisks } from './data-disks.ts'
 import { nearShare, type ProgramShortages, type Shortages, type UsedDisk } from './facts.ts'
+import { findOverflow, readQueueCounters } from './listen-queues.ts'
 import {
   type ControlGroupUse,
   countSockets,
   findCrowdedPorts,
-  findLack,
   findTightDisks,
   type ResourceUse,
   readGroupUse,
 } from './measure.ts'
-import { parseListenQueues } from './parse.ts'
 
 /** Milliseconds for which a rise of a counter (OOM kills, listen queue overflows) counts. */
 const keptMs: number = 300_000
@@ -215,108 +211,6 @@ async function countConnections(
 async function findFileLimit(proxy: FoundProxy, { probes }: Context): Promise<ProgramShortages['files']> {
   const files = await readOpenFiles(proxy.worker, probes)
   return files && { limit: files.most, pids: listWorkers(proxy) }
-}
-
-/**
- * The default data directories of database servers.
- * A database with a full disk still responds, and its log is often on that disk too. So only the free space shows the fault.
- */
-const usualDirectories: ReadonlyMap<string, string> = new Map([
-  ['postgres', '/var/lib/postgresql/data'],
-  ['postmaster', '/var/lib/pgsql/data'],
-  ['mariadbd', '/var/lib/mysql'],
-  ['mysqld', '/var/lib/mysql'],
-])
-
-/** Sets the purpose of the full disks on which this process keeps a database. */
-async function markDataDisks(pid: number, disks: UsedDisk[], probes: Probes): Promise<UsedDisk[]> {
-  const directory: string | undefined = disks.some(({ isFull }) => isFull)
-    ? await findDataDirectory(pid, probes)
-    : undefined
-  if (directory === undefined) return disks
-  // Each directory may be a link to another file system, so its path does not identify the disk.
-  const spaces = await Promise.all([directory, `${directory}/pg_wal`].map(path => probes.describeSpace(path)))
-  const sizes: number[] = spaces.flatMap(space => {
-    const lack = space.ok ? findLack(space.value) : undefined
-    return lack?.isFull ? lack.total : []
-  })
-  const isReplica: boolean = (await probes.describeSpace(`${directory}/standby.signal`)).ok
-  const purpose = isReplica ? 'replica' : 'data'
-  return disks.map(disk => (disk.isFull && sizes.includes(disk.total) ? { ...disk, purpose } : disk))
-}
-
-/**
- * Returns the data directory of a database process, which is its working directory.
- * Only root may follow that link, so the privileged helper relies on the command line.
- */
-async function findDataDirectory(pid: number, probes: Probes): Promise<string | undefined> {
-  const line: string = await readTextOrEmpty(`/proc/${pid}/cmdline`, 65_536, probes)
-  const usual: string | undefined = usualDirectories.get(basename(line.split('\0', 1)[0] ?? ''))
-  if (usual === undefined) return undefined
-  if ((await probes.describeSpace(`/proc/${pid}/cwd`)).ok) return `/proc/${pid}/cwd`
-  const directory: string = /\0(?:-D\0?|--datadir[=\0])([^\0]+)/.exec(line)?.[1] ?? usual
-  return directory.startsWith('/') ? `/proc/${pid}/root${directory}` : undefined
-}
-
-/**
- * A full listen queue drops new connections. So many drops, and this share of the accepted connections, are reported.
- * A client repeats a dropped packet after a second, so a few drops have little impact.
- */
-const minListenDrops = { drops: 20, share: 0.02 }
-/** After a longer pause between two runs, the burst may be old and is ignored. */
-const maxRiseSeconds: number = 660
-
-/**
- * Reads the kernel's counters of listen queue overflows.
- * Returns none while another rule reports why connections wait, so that those drops do not count after the repair.
- */
-async function readQueueCounters(
-  checks: readonly LocalFacts[],
-  probes: Probes,
-): Promise<[name: string, value: number][]> {
-  // The other reasons: a program does not accept its connections, lacks file descriptors, or has reached its connection limit.
-  const isReported: boolean = checks.some(
-    ({ sockets, path, programs = [] }) =>
-      (sockets?.ok && sockets.value.sockets.some(({ waiting }) => waiting !== undefined)) ||
-      path?.files !== undefined ||
-      programs.some(({ full }) => full?.length),
-  )
-  const read = async (file: 'snmp' | 'netstat', name: string): Promise<[string, number][]> => {
-    const value: number | undefined = (await readKernelCounters([file], probes)).get(name)
-    return value === undefined ? [] : [[name, value]]
-  }
-  const overflows = isReported ? [] : await read('netstat', 'ListenOverflows')
-  // PassiveOpens is only read after an overflow. It always rises, so each run would have to write the state file.
-  return overflows[0]?.[1] ? [...overflows, ...(await read('snmp', 'PassiveOpens'))] : overflows
-}
-
-/**
- * Finds the port whose listen queue has overflowed.
- * The kernel's counter covers the whole host; only ss shows which port has dropped connections.
- */
-async function findOverflow(
-  rises: ReadonlyMap<string, CounterRise>,
-  ports: readonly (number | undefined)[],
-  probes: Probes,
-  deadline: Deadline,
-): Promise<Shortages['overflow']> {
-  const [rise, accepted] = [rises.get('ListenOverflows'), rises.get('PassiveOpens')]
-  // The counter has risen `by` so much within `seconds`, last `ago` seconds ago. Only a rise of about the last minute counts.
-  if (rise === undefined || (rise.ago ?? 0) > presentSeconds || rise.seconds > maxRiseSeconds)
-    return undefined
-  const acceptedMeanwhile: number =
-    accepted === undefined ? 0 : (accepted.by / accepted.seconds) * rise.seconds
-  if (rise.by < Math.max(minListenDrops.drops, acceptedMeanwhile * minListenDrops.share)) return undefined
-  const output = await readProgramOutput(['ss', '-Hlntm'], formats.listenQueues, probes, deadline)
-  const { own = [], others = [] } = Object.groupBy(parseListenQueues(valueIfOk(output) ?? ''), queue =>
-    ports.includes(queue.port) ? 'own' : 'others',
-  )
-  const dropped: number = sumBy(own, each => each.dropped)
-  const [worst] = own.toSorted(orderBy(each => -each.dropped))
-  // The overflow only counts if our ports explain at least half of it, and no other port has a full queue.
-  if (worst === undefined || dropped < rise.by / 2 || others.some(other => other.waiting > other.backlog))
-    return undefined
-  return { ...rise, by: Math.min(rise.by, dropped), port: worst.port, backlog: worst.backlog }
 }
 
 /** A program behind the ports that a check has examined. */

@@ -1,34 +1,21 @@
 /** Drafts the content of a new site file for `lvs-checks init`, from the descriptions of the directors and from test requests. */
 
-import { hasServer, type Pool, splitAddress, type Tree } from '@lvs/balancers/pools'
-import { type PortWithoutDefaultSite, showsUse } from '@lvs/balancers/proxy'
-import {
-  addressesOf,
-  familyOf,
-  formatEndpoint,
-  isLoopbackAddress,
-  networkOf,
-  shortenKey,
-} from '@lvs/host/addresses'
-import { keysOf } from '@lvs/host/data'
-import { usualPrefix } from '@lvs/host/keepalived-conf'
-import type { Probes } from '@lvs/host/probes'
-import { type ConfiguredService, listRealServers, listVips, listVirtualServices } from '@lvs/objects/plan'
-import { emptySite, findSshPort, parseSiteKey, type Site } from '@lvs/objects/site'
-import { type Deadline, withinSeconds } from '@lvs/plugin'
+import type { PortWithoutDefaultSite } from '@lvs/balancers/proxy'
+import { addressesOf, formatEndpoint } from '@lvs/host/addresses'
+import { listRealServers, listVips, listVirtualServices } from '@lvs/objects/plan'
+import { emptySite, parseSiteKey, type Site } from '@lvs/objects/site'
+import { withinSeconds } from '@lvs/plugin'
 import { runInTurns } from '#agent/concurrency.ts'
 import type { Context } from '#agent/run-check.ts'
-import { listJumps } from '#collect/jump-host.ts'
-import { callAgent } from '#collect/transport.ts'
 import type { ConfiguredDirector } from '#load/file/directors.ts'
-import { agentCommands, agentWords } from '#load/options/agent-commands.ts'
 import { type LocalPort, listLocalPorts } from '#load/plan/listeners.ts'
-import { readAnswer } from '#wire/read-answer.ts'
 import type { FoundService, SiteEntry } from './entry.ts'
 import { listOffers } from './offers.ts'
 import { findOwnAddresses } from './own-addresses.ts'
+import { askForTrees, listBackendPorts, listPassedOn, selectUnusedPools, type UnusedPools } from './pools.ts'
 import { findHostNames, nameRealServers } from './real-servers.ts'
 import { findServices } from './services.ts'
+import { findUnreachable } from './unreachable.ts'
 
 type FoundVip = SiteEntry<Site['vips'][string]>
 
@@ -203,150 +190,4 @@ async function ignoresPing(target: string, { probes, deadline }: Context): Promi
   if (!reply.ok) return reply.kind === 'unreachable'
   // Without `sent`, ping was killed before its summary, so the loss is unknown.
   return reply.value.sent !== undefined && reply.value.received === 0
-}
-
-/** The timeout of `askForTrees`. */
-const seconds: number = 15
-
-/**
- * Queries the directors for the websites and pools of their proxies.
- * Call it before any connection to these services, which a proxy would count as a client.
- * @param keys each as `192.0.2.10:80`
- */
-async function askForTrees(
-  directors: readonly ConfiguredDirector[],
-  keys: readonly string[],
-  site: Site,
-  { probes, deadline }: Context,
-): Promise<Tree[]> {
-  const call: string[] = ['check_lvs_realserver', '--local-service', keys.join(',')]
-  const request = { command: agentCommands.services, words: (left: number) => agentWords([call], left) }
-  const options = { site: undefined, 'check-nrpe': undefined }
-  const reaching = { site, options, probes, deadline: withinSeconds(seconds, deadline) }
-  const answers = await Promise.all(
-    (keys.length === 0 ? [] : directors).map(({ name, address }) =>
-      callAgent({ name, address }, request, readAnswer, reaching),
-    ),
-  )
-  // Use no tree unless all directors respond: a silent one may be the one with the clients.
-  return answers.every(({ ok }) => ok)
-    ? answers.flatMap(answer => (answer.ok && answer.value.view?.programs) || [])
-    : []
-}
-
-/**
- * Returns the services whose requests a proxy does not read, but passes on to working backends: `192.0.2.10:443`.
- * `hasServer` is `yes` if a pool certainly has a usable server. The protocol `tls` means that the proxy does not decrypt.
- */
-export function listPassedOn(trees: readonly Tree[]): Set<string> {
-  const pools: Pool[] = trees.flatMap(tree => tree.pools)
-  const broken: string[] = pools.flatMap(pool => (hasServer(pool) === 'yes' ? [] : pool.services))
-  const readByProxy: string[] = trees
-    .flatMap(({ websites }) => websites.flatMap(({ access = [] }) => access))
-    .flatMap(({ service, protocol }) => (protocol === 'tls' ? [] : service))
-  const all = new Set(pools.flatMap(({ services }) => services))
-  return new Set([...all.difference(new Set([...broken, ...readByProxy]))].map(shortenKey))
-}
-
-/** Returns the ports of the directors to which a proxy sends its clients, except for ports with backends of their own. */
-export function listBackendPorts(
-  pools: readonly Pool[],
-  directors: readonly Pick<ConfiguredDirector, 'name' | 'addresses' | 'description'>[],
-): Set<number> {
-  const own = new Set(
-    directors.flatMap(({ name, addresses, description }) => [
-      name,
-      description?.hostName,
-      ...addresses,
-      ...(description?.addresses ?? []),
-    ]),
-  )
-  const isDirector = (host: string): boolean =>
-    own.has(host) || host === 'localhost' || isLoopbackAddress(host)
-  const ports: number[] = pools
-    .flatMap(({ servers }) => servers.map(({ address }) => splitAddress(address)))
-    .flatMap(({ host = '', port }) => (port !== undefined && isDirector(host) ? port : []))
-  const proxied = pools.flatMap(({ services }) => services.map(key => Number(key.split(':').at(-1))))
-  return new Set(ports).difference(new Set(proxied))
-}
-
-/** How many real servers are tested in each network. */
-const samples: number = 4
-const connectSeconds: number = 3
-
-/**
- * Returns the names of the real servers in networks that only the directors reach. It assumes networks of /24 or /64.
- * If any tested server responds, its network is reachable: a single one may be down.
- * @param servers each with its name as `key`, and its addresses as `value`
- * @param serving the virtual servers that have responded through their VIP. Only their servers are tested: others may be down
- */
-export async function findUnreachable(
-  servers: readonly SiteEntry<readonly string[]>[],
-  serving: readonly ConfiguredService[],
-  site: Site,
-  probes: Probes,
-  deadline: Deadline,
-): Promise<string[]> {
-  const isSsh: boolean = site.transport === 'ssh'
-  // The jump host may reach their agents.
-  if (isSsh && listJumps(site).length > 0) return []
-  const port: number = isSsh ? (findSshPort(site) ?? 22) : site.nrpe.port
-  const ofServing = new Set(serving.flatMap(({ block }) => addressesOf(block.realServers)))
-  const isSilent = async ({ value: [host = ''] = [] }: SiteEntry<readonly string[]>): Promise<boolean> => {
-    const request = { target: host, packets: 1, interval: 1, seconds: 1, size: 56 }
-    const reply = await probes.ping(request, withinSeconds(connectSeconds, deadline))
-    // Ping comes first, because sshd and NRPE log a connection without a request.
-    if (reply.ok && reply.value.received > 0) return false
-    const opened = await probes.tcp({ target: { host, port } }, withinSeconds(connectSeconds, deadline))
-    if (opened.ok) return false
-    if (opened.kind !== 'refused') return opened.kind === 'timeout' || opened.kind === 'unreachable'
-    // A firewall on the path may have refused the connection instead of the server. Then another host has answered the ping.
-    return reply.ok && reply.value.notices.some(({ from }) => from !== host)
-  }
-  const networks = Map.groupBy(servers, ({ value: [address = ''] = [] }) =>
-    networkOf(address, usualPrefix[familyOf(address)]),
-  )
-  const found = await runInTurns([...networks.values()], async same => {
-    const tested = same.filter(({ value = [] }) => value.some(each => ofServing.has(each))).slice(0, samples)
-    const silent: boolean[] = await Promise.all(tested.map(isSilent))
-    return tested.length === 0 || silent.includes(false) ? [] : keysOf(same)
-  })
-  return found.flat()
-}
-
-/** The pools of a proxy that have neither a server nor a client. */
-interface UnusedPools {
-  readonly certain: readonly string[]
-  /** The pools whose servers are dead, and for which no counter shows whether they have had clients. */
-  readonly doubtful: readonly string[]
-  /** The services that only lead to pools in `certain`: `192.0.2.10:5002`. */
-  readonly idleServices: readonly string[]
-}
-
-/**
- * Finds the pools that nobody uses: on each director, they have no usable server (`hasServer`), and no sign that they have ever
- * had a server or a client (`showsUse`). With a dead server, that is only certain if a counter shows no client (`hadClient`).
- * @param pools those of all directors
- */
-export function selectUnusedPools(pools: readonly Pool[]): UnusedPools {
-  const served = new Set(pools.flatMap(pool => (hasServer(pool) === 'no' ? [] : pool.services)))
-  const hasDead = ({ servers }: Pool): boolean => servers.some(({ alive }) => alive === 'no')
-  // If all servers behind a port are dead, that is a fault, and must not become the normal state.
-  const mayBeUnused = (pool: Pool): boolean =>
-    hasServer(pool) === 'no' &&
-    !showsUse(pool) &&
-    (!hasDead(pool) || pool.services.every(key => served.has(key)))
-  const candidates = [...Map.groupBy(pools, ({ name }) => name)].filter(([, same]) => same.every(mayBeUnused))
-  const certain: string[] = candidates.flatMap(([name, same]) =>
-    same.every(pool => pool.hadClient === false || !hasDead(pool)) ? name : [],
-  )
-  const needed = new Set(pools.flatMap(({ name, services }) => (certain.includes(name) ? [] : services)))
-  // Only a port whose pool asks for followers, such as the replicas of a database, can be idle.
-  // Any other port may serve a redirect or a file beside its pools.
-  const ofFollowers = new Set(pools.flatMap(({ needs, services }) => (needs === 'follower' ? services : [])))
-  return {
-    certain,
-    doubtful: candidates.flatMap(([name]) => (certain.includes(name) ? [] : name)),
-    idleServices: [...ofFollowers.difference(needed)].map(shortenKey),
-  }
 }

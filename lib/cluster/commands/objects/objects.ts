@@ -2,11 +2,10 @@ import { resolve } from 'node:path'
 import { fix } from '@lvs/host/findings'
 import type { Probes } from '@lvs/host/probes'
 import { openStored } from '@lvs/host/state'
-import { type DistributionFamily, formatForDistribution, systems } from '@lvs/host/system'
 import { type CheckCall, nameDirectors, writeOptions } from '@lvs/objects/plan'
 import { refuseWithoutDirector, type Site, UserError } from '@lvs/objects/site'
 import { type Deadline, exitCodes, type Signal, state } from '@lvs/plugin'
-import { columns, containsFlag, type Result, renderSections, startDeadline } from '@lvs/plugin/runner'
+import { containsFlag, type Result, startDeadline } from '@lvs/plugin/runner'
 import { advise, count, quote, quoteWords } from '@lvs/plugin/text'
 import { nameInCache } from '#collect/cluster-keys.ts'
 import { readCluster, readSiteFile } from '#load/file/read-cluster.ts'
@@ -18,7 +17,6 @@ import { expandWords, siteEnding } from '#load/options/positional-arguments.ts'
 import { toUserError } from '#load/user-error.ts'
 import type { Finding } from '#rules/findings.ts'
 import { clusterFiles } from '#wire/stored-files.ts'
-import { renderUsage } from '../help/usage.ts'
 import { renderAdvice, renderNotes } from './advice.ts'
 import { makeClassicFiles } from './classic/command.ts'
 import { applyMode, validateClassicOptions } from './classic/options.ts'
@@ -26,8 +24,9 @@ import { listClusterOptions } from './cluster-options.ts'
 import { type ObjectsContext, show } from './context.ts'
 import { describePlan, inspectFiles, publishFiles } from './describe.ts'
 import { type Format, formats, isForMetrics, type MetricsFormat } from './files.ts'
+import { objectsHelp } from './help.ts'
 import { inspectCopies, refuseIncomplete } from './incomplete-input.ts'
-import { formatSummaries, type ObjectsOptions, objectsOptions } from './options.ts'
+import { type ObjectsOptions, objectsOptions } from './options.ts'
 import { planObjects } from './plan-objects.ts'
 import { readEarlierOutput } from './publish/earlier-output.ts'
 import type { Publication } from './publish/publication.ts'
@@ -225,44 +224,6 @@ function writeCommand(format: string, options: ObjectsOptions, clusterOptions: C
   }
   const words = writeOptions(all, objectsOptions)
   return quoteWords(['lvs-checks', 'objects', format, ...words])
-}
-
-/** Returns the examples for --help. The paths of the objects are for this host, but those of NRPE are for other hosts. */
-function listExamples(family: DistributionFamily | undefined): Record<string, string> {
-  const { folder } = systems[family ?? 'debian'].nagios
-  return {
-    'lvs-checks objects nagios --classic lvs1.conf lvs2.conf --monitoring 192.0.2.100 -o lvs':
-      'Write the six checks and their NRPE files to lvs/, and print the remaining steps.',
-    'lvs-checks objects nagios lvs1.conf lvs2.conf':
-      'Print all objects, with the cluster checks. These ask the directors.',
-    'lvs-checks objects icinga2 --site shop.yaml -o /etc/icinga2/conf.d':
-      'Verify them together with your configuration, then write them.',
-    [`lvs-checks objects nagios --site shop.yaml -o ${folder} --check`]:
-      'Check that the files are up to date.',
-    'lvs-checks objects nrpe --site shop.yaml -o agents': `Write a file for each host. Copy it there, to\n${formatForDistribution(undefined, ({ nrpe }) => nrpe.folder)}.`,
-    'lvs-checks objects prometheus --site shop.yaml -o /etc/lvs-checks/prometheus':
-      'Write alert rules, and a timer that collects the metrics.',
-    'lvs-checks objects grafana >lvs.json': 'Print a dashboard to import.',
-  }
-}
-
-export function objectsHelp(family: DistributionFamily | undefined): string {
-  return renderUsage(
-    'objects',
-    'Monitor a whole cluster: make hosts and services from keepalived.conf',
-    listExamples(family),
-    [
-      '',
-      'Formats',
-      ...Object.entries(formatSummaries).flatMap(([name, about]) => columns(`  ${name}`, about)),
-      ...renderSections(objectsOptions, ''),
-      '',
-      'The six checks:            lvs-checks docs classic',
-      'The cluster checks:        lvs-checks docs guide',
-      'An example of a site file: lvs-checks docs site-file',
-      'Metrics and alerts:        lvs-checks docs prometheus',
-    ],
-  )
 }
 
 /**

@@ -2,55 +2,31 @@
 
 import { existsSync } from 'node:fs'
 import { undefinedIfEmpty } from '@lvs/host/data'
-import { fix } from '@lvs/host/findings'
-import { agentServices } from '@lvs/objects/plan'
-import { locateHostKeys, UserError } from '@lvs/objects/site'
-import { joinWords, withVerb } from '@lvs/plugin/text'
-import type { SiteDraft } from '../init/draft.ts'
-import { examineCluster } from '../init/init.ts'
-import { describeDraft, renderSite } from '../init/render.ts'
-import { listHostChanges, ownChanges } from '../ssh/changes.ts'
-import { type AgentSettings, type AgentTarget, findAgentTargets, prepareKey, setUpAgent } from './agents.ts'
+import { locateHostKeys } from '@lvs/objects/site'
 import { planLeavingClassic } from './change-mode.ts'
 import { planRemovals } from './classic/hosts.ts'
 import { AgentRecord } from './classic/record.ts'
-import { findDirector, type NamedDirector } from './directors.ts'
-import { SshKeyInstaller } from './keys.ts'
-import type { AdminLogin } from './machines.ts'
+import type { NamedDirector } from './directors.ts'
 import { adviseMonitoring, chooseMonitoring, type MonitoringInstallation } from './monitoring.ts'
-import { findExistingHosts, hasObjects, planObjects } from './objects.ts'
+import { hasObjects, planObjects } from './objects.ts'
 import type { SetupOptions } from './options.ts'
 import {
   choosePackage,
   type InstallationFacts,
-  installPackage,
   type PackageFile,
   planInstall,
   readFacts,
   readPackage,
 } from './package.ts'
-import { listServers, queryRealServerAddresses, readAddresses, type SetupServer } from './real-servers.ts'
-import {
-  locateRecords,
-  readSetupRecord,
-  recordDirectory,
-  renderRecordSaving,
-  type SetupRecord,
-} from './record.ts'
+import { AgentPlanner } from './plan-agents.ts'
+import { planSite } from './plan-site.ts'
+import { listServers, queryRealServerAddresses, readAddresses } from './real-servers.ts'
+import { locateRecords, readSetupRecord, renderRecordSaving, type SetupRecord } from './record.ts'
 import type { Machine } from './root-shell.ts'
 import { planServe, renderServeDecision } from './serve.ts'
 import type { SetupPlan, SetupSession, SetupStep } from './session.ts'
-import {
-  enableAgentInSite,
-  makeOptionsWithoutSite,
-  matchDirectors,
-  refuseUnsupportedSite,
-  type SiteFile,
-  writeNewSite,
-} from './site.ts'
-import { addTarget, findCommonJump, writeSshSection } from './ssh-settings.ts'
+import { matchDirectors, refuseUnsupportedSite, type SiteFile } from './site.ts'
 import { planVerification } from './verify/step.ts'
-import type { ServiceToVerify } from './verify/verify-services.ts'
 
 /**
  * Builds the plan that sets up the cluster tool, with agents by ssh. It logs in to the directors, but changes nothing.
@@ -146,191 +122,4 @@ ${renderServeDecision(options['no-serve'], serve, monitoring)}`)
       ...adviseMonitoring(monitoring, siteFile, options),
     ],
   }
-}
-
-/** Plans the steps that set up the agents. The first step queries the directors for what each host needs. */
-class AgentPlanner {
-  /** Names the hosts that this run has left with an old key. */
-  aboutOldKey: string[] = []
-  readonly #setUpInThisRun = new Set<AgentTarget>()
-  readonly #session: SetupSession
-  readonly #directors: readonly NamedDirector[]
-  readonly #settings: AgentSettings
-  /** The hosts that need an agent, according to the directors. undefined until a step has queried them. */
-  #targets: readonly AgentTarget[] | undefined
-
-  constructor(session: SetupSession, directors: readonly NamedDirector[], settings: AgentSettings) {
-    this.#session = session
-    this.#directors = directors
-    this.#settings = settings
-  }
-
-  /** Plans the step for a director. Only the first director has the details, which are the same for all hosts. */
-  planDirector(director: NamedDirector): SetupStep {
-    const { machine } = director
-    const details: string[] = [
-      'Each host with an agent gets:',
-      ...listHostChanges(this.#settings.opensHelper),
-      ownChanges,
-      `It keeps a record for the undo in ${recordDirectory}, and the history in /var/cache/lvs-checks.`,
-    ]
-    return {
-      title: `Set up the agent on ${machine.name}`,
-      details: director === this.#directors[0] ? details : [],
-      run: async () => {
-        const target = (await this.#queryTargets()).find(target => target.machine === machine)
-        if (target === undefined)
-          throw new UserError(`${this.#settings.site.path} has another address for ${machine.name}`, [
-            fix('Give this director its name from the command line there'),
-          ])
-        await this.#setUp(machine, target)
-      },
-    }
-  }
-
-  /** Plans the step for a real server. Its failure does not end the setup. */
-  planServer({ address, title, machine }: SetupServer, packages: readonly PackageFile[]): SetupStep {
-    const session: SetupSession = this.#session
-    const install: string = packages.length === 0 ? '' : ', install the package if needed,'
-    return {
-      title: `Log in to the real server ${title}${install} and set up its agent`,
-      mayFail: true,
-      run: async () => {
-        const target = (await this.#queryTargets()).find(
-          target => target.address === address && !target.isDirector,
-        )
-        if (target === undefined)
-          return session.report('Skipped: the site file needs no agent at this address.')
-        const file: PackageFile | undefined = choosePackage(machine.name, await readFacts(machine), packages)
-        await session.becomeRoot([machine])
-        // This records the host for the undo, so it comes before the first change there.
-        await prepareKey(session, address, this.#settings)
-        if (file !== undefined) await installPackage(session, machine, file)
-        await this.#setUp(machine, target)
-        await enableAgentInSite(session, this.#settings.site, target.name)
-      },
-    }
-  }
-
-  /** Returns a note about the real servers that need an agent, have none, and are not `listed` in the plan. */
-  adviseRest(listed: readonly SetupServer[], options: SetupOptions): string[] {
-    const names: string[] = (this.#targets ?? [])
-      .filter(({ isDirector, address }) => !isDirector && !listed.some(each => each.address === address))
-      .flatMap(({ name, address }) => (existsSync(locateHostKeys(address)) ? [] : name))
-    if (names.length === 0) return []
-    const subject = `${withVerb(names, 'has', 'have')} no agent, so the checks cannot show why a server fails.`
-    return options['real-servers']
-      ? [`${subject} The plan could not list ${joinWords(names)} yet: run this command again.`]
-      : [`${subject} Run this command again with --real-servers.`]
-  }
-
-  /**
-   * Lists the agent services of the hosts that this run or an earlier one has set up. Only such hosts have saved host keys.
-   * The service of a host that this run has not set up `mayBeMissing` in the objects.
-   */
-  listReady(): ServiceToVerify[] {
-    return (this.#targets ?? [])
-      .filter(({ address }) => existsSync(locateHostKeys(address)))
-      .map(target => ({
-        host: target.name,
-        service: agentServices.ssh,
-        address: target.address,
-        mayBeMissing: !this.#setUpInThisRun.has(target),
-      }))
-  }
-
-  async #setUp(machine: Machine, target: AgentTarget): Promise<void> {
-    await setUpAgent(this.#session, machine, target, this.#settings)
-    this.#setUpInThisRun.add(target)
-    // This shell function prints a sentence if hosts still have an old key. Otherwise it ends a replacement of the key.
-    const rest: string = await new SshKeyInstaller(this.#session, this.#settings.owner).run('end_replacement')
-    this.aboutOldKey = rest === '' ? [] : [rest]
-  }
-
-  async #queryTargets(): Promise<readonly AgentTarget[]> {
-    this.#targets ??= await findAgentTargets(this.#session, this.#settings.site, this.#directors)
-    return this.#targets
-  }
-}
-
-/**
- * Plans the step that writes a new site file.
- * It marks all real servers as without an agent, so the monitoring is correct however far the setup gets.
- */
-async function planSite(
-  session: SetupSession,
-  file: SiteFile,
-  directors: readonly NamedDirector[],
-  monitoring: MonitoringInstallation,
-  mail: readonly string[],
-): Promise<SetupStep> {
-  const { path, cluster } = file
-  const jump: string | undefined = await findCommonJump(
-    directors.map(({ login }) => login),
-    session.readSshConfig,
-  )
-  const initOptions = {
-    ...makeOptionsWithoutSite(cluster, directors),
-    'ssh-option': jump === undefined ? [] : [`ProxyJump=${jump}`],
-  }
-  const aboutJump: string[] = [
-    `${monitoring.title} will use your jump host ${jump}, but the setup does not change that host.`,
-    'Give it the new key when the setup stops there. See: lvs-checks docs setup',
-  ]
-  return {
-    title: `Ask the directors, and write ${path}`,
-    details: jump === undefined ? [] : aboutJump,
-    async run() {
-      // `examineCluster` is the work of `lvs-checks init`. With `false`, the site file is for ssh instead of NRPE.
-      const draft: SiteDraft = await session.ask(
-        address => findDirector(directors, address)?.machine,
-        context => examineCluster(initOptions, false, path, context),
-      )
-      const logins: Map<string, AdminLogin> = await listLogins(session, draft, directors)
-      const serverNames: string[] = [...logins.keys()].slice(directors.length)
-      const existing: string[] = await findExistingHosts(session, monitoring, cluster, [
-        ...logins.keys(),
-        ...draft.unreachable,
-      ])
-      const settings = {
-        ...draft.settings,
-        ssh: await writeSshSection(logins, jump, session.readSshConfig),
-        contacts: mail.length === 0 ? undefined : { mail },
-        'existing-hosts': undefinedIfEmpty(existing),
-      }
-      const text: string = renderSite({
-        ...draft,
-        directors: await Promise.all(
-          draft.directors.map(director =>
-            addTarget(director, logins.get(director.name), session.readSshConfig),
-          ),
-        ),
-        withoutAgent: serverNames,
-        settings: Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== undefined)),
-      })
-      await writeNewSite(session, file, text)
-      session.report(...describeDraft(draft))
-    },
-  }
-}
-
-/** Returns the administrator's login for each host, by its name in the site file. The directors come first, in their order. */
-async function listLogins(
-  session: SetupSession,
-  draft: SiteDraft,
-  directors: readonly NamedDirector[],
-): Promise<Map<string, AdminLogin>> {
-  const logins = new Map(directors.map(({ login }, at) => [draft.directors[at]?.name ?? login.host, login]))
-  // `key` is the name of a server, and `value` has its addresses. Skip the directors, and servers that only the directors reach.
-  const servers = draft.realServers.filter(({ key }) => !logins.has(key) && !draft.unreachable.includes(key))
-  const listed = await listServers(
-    session,
-    servers.flatMap(({ value }) => value?.[0] ?? []),
-    directors,
-  )
-  for (const { key, value } of servers) {
-    const login: AdminLogin | undefined = listed.find(({ address }) => address === value?.[0])?.login
-    if (login !== undefined) logins.set(key, login)
-  }
-  return logins
 }

@@ -8,7 +8,7 @@ import { reportHealthPorts } from '@lvs/checks/rules'
 import { uniq } from 'es-toolkit/array'
 import type { Facts } from '../facts.ts'
 import type { Problem } from '../problem.ts'
-import { reportAs } from './trees.ts'
+import { reportAs } from './report-as.ts'
 
 export function judgeHealthPorts(facts: Facts): Problem[] {
   const reports = facts.snapshot.reports.filter(({ observed }) => observed?.closed !== undefined)

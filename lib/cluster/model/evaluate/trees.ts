@@ -1,6 +1,6 @@
 /**
- * Judges the pools of each balancer and the tunnels of each real server. It runs the judges of the single checks again, with what
- * only the whole cluster knows: who has the VIP, the downtimes, and the pools of the other directors.
+ * Judges the pools of each balancer. It runs the judges of the single checks again, with what only the whole cluster knows:
+ * who has the VIP, the downtimes, and the pools of the other directors.
  */
 
 import {
@@ -12,22 +12,19 @@ import {
   type WebsiteRoute,
 } from '@lvs/balancers/pools'
 import { showsUse } from '@lvs/balancers/proxy'
-import { judgeLeaders, judgePools, judgeUnpacking, type PoolContext } from '@lvs/checks/rules'
+import { judgeLeaders, judgePools, type PoolContext } from '@lvs/checks/rules'
 import { namesOf } from '@lvs/host/data'
-import { group, statementsOf, worstFirst } from '@lvs/plugin'
-import { override } from '@lvs/plugin/runner'
 import type { Finding } from '#rules/findings.ts'
 import type { PageRequest } from '#wire/layout.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import type { Facts } from '../facts.ts'
-import { toProblem } from '../normalize/findings.ts'
-import { indexTunnels } from '../normalize/tunnels.ts'
 import type { ClusterParts, DirectorTree } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 import { listActiveServices, listHeldSockets } from '../traffic.ts'
 import { groupByService } from '../trees.ts'
 import { hasUnseenVipOwner } from '../vips.ts'
 import { judgeLostEntries } from './other-servers.ts'
+import { reportAs } from './report-as.ts'
 
 /** Returns the problems of each tree: the pools of one balancer on one director. `balancer.proxy` is absent for IPVS. */
 export function judgeTrees(facts: Facts): Problem[] {
@@ -39,35 +36,6 @@ export function judgeTrees(facts: Facts): Problem[] {
       ...reportAs('check_ipvs_drift', director, lost, facts),
     ]
   })
-}
-
-/** Reports the real servers that cannot decapsulate the tunnels which the directors use (`sent`). */
-export function judgeTunnels(facts: Facts): Problem[] {
-  return [...indexTunnels(facts.snapshot, facts)].flatMap(([host, { sent, devices, ports, absent }]) => {
-    const findings: Finding[] = sent.flatMap(traffic => judgeUnpacking(traffic, devices, ports, absent))
-    return reportAs('check_lvs_realserver', host, findings, facts)
-  })
-}
-
-/** The maximum number of problems from one call, so that a broken agent cannot keep the judge busy. */
-const maxProblems: number = 50
-
-/**
- * Converts findings to problems of the given check. The cluster judges in place of this check, so the --state options of its call
- * on that host apply. They may turn advice into a problem.
- */
-export function reportAs(check: string, host: string, findings: readonly Finding[], facts: Facts): Problem[] {
-  if (findings.length === 0) return []
-  const given = facts.snapshot.reports.flatMap(report =>
-    report.host === host && report.check === check ? (report.states ?? []) : [],
-  )
-  const result: Finding = override(
-    group('', findings),
-    new Map(given.map(({ rule, state }) => [rule, state])),
-  )
-  return worstFirst(statementsOf(result).filter(({ state }) => state !== 'OK'))
-    .slice(0, maxProblems)
-    .map(finding => toProblem(host, finding, facts, check))
 }
 
 function judgeTree(tree: DirectorTree, snapshot: Snapshot, parts: ClusterParts): Finding[] {

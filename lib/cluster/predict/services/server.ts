@@ -1,9 +1,6 @@
-/**
- * Predicts what happens if a server dies or is stopped: a real server of IPVS, a backend of a proxy, or a host with several
- * of them.
- */
+/** Predicts what happens if a server dies: a real server of IPVS, a backend of a proxy, or a host with several of them. */
 
-import { groupAlike, keysOf } from '@lvs/host/data'
+import { groupAlike } from '@lvs/host/data'
 import { elsewhere, fix, inspect } from '@lvs/host/findings'
 import {
   isDnsServiceKey,
@@ -16,7 +13,7 @@ import { count, joinWords, plural } from '@lvs/plugin/text'
 import { uniq } from 'es-toolkit/array'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
-import { doubtRemoval, judgeRemoval } from '../other-servers.ts'
+import { judgeRemoval } from '../other-servers.ts'
 import {
   type Assumption,
   countBroken,
@@ -30,24 +27,12 @@ import {
   aboutServices,
   explainUnknownTable,
   formatSeconds,
-  makeGap,
   nameServices,
   setOnDirectors,
 } from '../sentences.ts'
-import { reportUncounted } from './broken-connections.ts'
 import { findTreePool, listActivePlaces, simulateServerLoss } from './lose.ts'
 import { findLongestNotice, judgeGroups, judgeOutcomes } from './outcomes.ts'
 import { doubtScripts } from './scripted-servers.ts'
-import {
-  advisePersistence,
-  judgeClients,
-  judgeLeading,
-  judgeOrder,
-  judgeOthers,
-  judgeWeights,
-} from './stop/concerns.ts'
-import { type DrainProgress, findDrainProgress } from './stop/progress.ts'
-import { listSteps } from './stop/steps.ts'
 import type { ServerOrHost } from './subjects.ts'
 
 /** Predicts what the clients of the active directors get if a server stops responding. */
@@ -94,80 +79,6 @@ const miscCheckWorks: Assumption = {
   claim: 'each MISC_CHECK notices the death of its real server',
   detail: 'its script fails then',
   test: inspect('Drain a real server, stop its service, and check that lvs-checks status reports it as down'),
-}
-
-/**
- * Predicts whether the service of a server may be stopped. It is only OK if no client is affected, so a script can wait for it.
- * It combines the concerns about the death of the server with those about its drain. In `progress`, `uses` are its pools in any
- * balancer, `shares` its virtual servers of IPVS, and `leading` the pools in which it is the leader of a database.
- */
-export function predictServerStop(cluster: Cluster, host: ServerOrHost): Prediction {
-  const { name, addresses } = host
-  const { isFilesOnly } = cluster
-  const question: WhatIfQuestion = { kind: 'stop', host: name }
-  const progress = findDrainProgress(cluster, host)
-  // The doubt about virtual servers that keepalived does not provide. `true` selects the advice for a planned stop.
-  const ofOtherPrograms: Concern[] = doubtRemoval(cluster, host, true)
-  if (ofOtherPrograms.length > 0 && progress.uses.length === 0)
-    return makePrediction(question, {
-      outcome: `keepalived does not manage ${name}`,
-      concerns: ofOtherPrograms,
-    })
-  const { services, concerns, unseen } = predictLoss(cluster, host)
-  const ask = inspect('Ask the directors: run the command without --files-only')
-  const unreadTables = isFilesOnly
-    ? [reportUncounted(`files do not show the connections of ${name}`, { realServers: addresses }, ask)]
-    : judgeTables(cluster, progress.shares)
-  const isSeen = unreadTables.length === 0
-  // True unless the agent of a real server should have shown whether its service runs and its VIPs are bound, but has not.
-  // A backend of a proxy needs no such report: it has no addresses, or is in no virtual server.
-  const isReported =
-    isFilesOnly ||
-    addresses.length === 0 ||
-    (progress.shares.length === 0 && progress.uses.length > 0) ||
-    (progress.binding !== 'unknown' && progress.service !== 'unknown')
-  const check = elsewhere(inspect(`On ${name}, run`, 'check_lvs_realserver'))
-  const gap = makeGap(`the service and the VIPs on ${name}`, 'no agent has reported them', check)
-  return makePrediction(question, {
-    outcome: describeProgress(progress, isSeen),
-    concerns: [
-      ...ofOtherPrograms,
-      ...judgeOrder(progress),
-      ...judgeLeading(progress),
-      ...concerns.filter(concern => !isOmittedForStop(concern, progress)),
-      // For the leader of a database, the advice of `judgeWeights` to drain first would cause an outage.
-      ...(progress.leading.some(({ isCertain }) => isCertain) ? [] : judgeWeights(progress, services)),
-      ...(isFilesOnly ? [] : judgeClients(progress)),
-      ...judgeOthers(progress, cluster),
-      ...(concerns.some(({ values }) => values?.cause === 'persistence') ? [] : advisePersistence(progress)),
-      ...unreadTables,
-    ],
-    services,
-    broken: isSeen ? progress.open : undefined,
-    steps: listSteps(progress, {
-      isSeen,
-      short: services.filter(isLeftShort),
-      hasStandby: cluster.instances.length > 0 && cluster.directors.length > 1,
-    }),
-    unseen: isReported ? unseen : [...unseen, gap],
-  })
-}
-
-/**
- * True for a concern about the death of the server that a planned stop omits: a backend of a proxy without a health check,
- * which a drain avoids, and the concerns that have their own wording: other programs, a leader, and UDP flows after a drain.
- */
-function isOmittedForStop({ values, about }: Concern, { serving, leading }: DrainProgress): boolean {
-  if (values?.outcome === 'some fail' && values.cause === 'no health check')
-    return about.backEnds !== undefined
-  const servicesOfLeader = new Set(
-    leading.flatMap(({ isCertain, services }) => (isCertain ? keysOf(services) : [])),
-  )
-  const isOfLeader: boolean =
-    values?.outcome !== undefined && about.services?.every(key => servicesOfLeader.has(key)) === true
-  // After a drain, judgeClients() counts the UDP flows that are left.
-  const isOfFlows: boolean = values?.cause?.startsWith('flows') === true
-  return values?.reason === 'other program' || isOfLeader || (isOfFlows && serving.length === 0)
 }
 
 /** Describes what the balancers do about a dead server. An impact without `pool` is one of IPVS, any other one of a proxy. */
@@ -222,7 +133,7 @@ function describeRemoval(
 }
 
 /** Returns a doubt for each director that has not sent its IPVS table, so that the simulation had to use its configuration. */
-function judgeTables({ isFilesOnly }: Cluster, places: readonly PlacedPool[]): Concern[] {
+export function judgeTables({ isFilesOnly }: Cluster, places: readonly PlacedPool[]): Concern[] {
   const unread = places.filter(({ director }) => !isFilesOnly && director.table === undefined)
   return groupAlike(unread, ({ director }) => director).map(own => {
     const { name } = own[0].director
@@ -244,20 +155,6 @@ function listAbridged(places: readonly PlacedPool[]): Gap[] {
     reason: 'its description lacks them',
     actions: [],
   }))
-}
-
-/** True if the other servers of a pool cannot serve its clients without this one. */
-function isLeftShort({ outcome, was, cause }: PredictedServiceImpact): boolean {
-  return outcome !== was && (outcome === 'no server' || outcome === 'sorry server' || cause === 'threshold')
-}
-
-function describeProgress({ host, uses, open, flows, sticky }: DrainProgress, isSeen: boolean): string {
-  if (uses.length === 0) return `no running director has ${host.name} as a real server`
-  if (uses.some(({ isActive, isServing }) => isActive && isServing))
-    return `${host.name} still gets new clients`
-  if (!isSeen || open === undefined) return `${host.name} should get no new clients`
-  const isIdle = open + flows + sticky.length === 0
-  return `${host.name} gets no new clients, ${isIdle ? 'and has no open connections' : 'but still has some from before'}`
 }
 
 /**

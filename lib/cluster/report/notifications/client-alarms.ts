@@ -18,14 +18,10 @@ import { findClaim } from '#model/weigh/claim.ts'
 import { findEnd, followClients, type ServicePath } from '#predict/path/follow.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import { type AlarmLevels, findWorst, joinLevels, toLevels } from '#wire/levels.ts'
-import {
-  type ClientSentence,
-  describeImpacts,
-  describeServed,
-  describeTestResults,
-} from '../sentences/clients.ts'
+import { type ClientSentence, describeImpacts } from '../sentences/clients.ts'
 import { beginSentence } from '../sentences/first-line.ts'
 import { listHiddenTraffic } from '../sentences/gaps.ts'
+import { describeServed, describeTestResults } from '../sentences/served.ts'
 import type { Summary } from '../summary.ts'
 import type { CurrentAlarms } from './assign-alarms.ts'
 import { type Cause, dropEmpty, isFault, type LevelsByCause, rankByLevel, selectKeys } from './causes.ts'

@@ -21,10 +21,10 @@ import { isInGrace, listLostServers, listPausedReplicas } from '#model/occurrenc
 import { emptiesPool, isOfWebsite, type Problem, problemsOf } from '#model/problem.ts'
 import { hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
 import { type AlarmLevels, findWorst, joinLevels, toLevels } from '#wire/levels.ts'
-import { describePendingImpact, noLastingFault } from '../sentences/clients.ts'
 import { adviseOnFailoverRisk, describeFailoverRisk } from '../sentences/failover-risks.ts'
 import { mentionUnchecked } from '../sentences/gaps.ts'
 import { mentionUntestedStandbys } from '../sentences/local-services.ts'
+import { describePendingImpact, noLastingFault } from '../sentences/served.ts'
 import type { Summary } from '../summary.ts'
 import { type Cause, dropEmpty, type LevelsByCause } from './causes.ts'
 import {

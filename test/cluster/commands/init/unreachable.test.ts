@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findUnreachable } from '../../../../lib/cluster/commands/init/draft.ts'
+import { findUnreachable } from '../../../../lib/cluster/commands/init/unreachable.ts'
 import { type FailureKind, failure, success } from '../../../../lib/host/probes/outcome.ts'
 import type { Probes } from '../../../../lib/host/probes/probes.ts'
 import { listVirtualServices, nameDirectors } from '../../../../lib/objects/plan/directors.ts'

@@ -4,7 +4,7 @@ import {
   listBackendPorts,
   listPassedOn,
   selectUnusedPools,
-} from '../../../../lib/cluster/commands/init/draft.ts'
+} from '../../../../lib/cluster/commands/init/pools.ts'
 import { renderSite } from '../../../../lib/cluster/commands/init/render.ts'
 import { readSite } from '../../../../lib/cluster/load/file/read-site.ts'
 import { dead, follower, makePool } from '../../../balancers/trees.ts'

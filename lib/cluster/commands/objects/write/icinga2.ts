@@ -20,7 +20,6 @@ import { renderLine } from '@lvs/plugin/runner'
 import { type Sharing, writeSharing } from '#load/options/sharing.ts'
 import type { ClusterPlan, ClusterService, PlanAlarmServices } from '#load/plan/cluster-plan.ts'
 import { noFurtherAlarm } from '#report/notifications/numbered.ts'
-import { mainServiceVariable } from './icinga2-commands.ts'
 import {
   hasOwnNotifications,
   renderDowntimes,
@@ -28,6 +27,7 @@ import {
   renderPrevious,
   renderRepeat,
 } from './icinga2-notifications.ts'
+import { mainServiceVariable } from './icinga2-serve.ts'
 import { renderHandover, renderMemory } from './icinga2-zone.ts'
 import { chooseCalls } from './relay.ts'
 
