@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { parseNginxFile, readNginxConfig } from '../../lib/balancers/nginx/config.ts'
+import { parseNginxErrors } from '../../lib/balancers/nginx/logs/errors.ts'
 import { addTraffic, readPortsTraffic } from '../../lib/balancers/nginx/logs/traffic.ts'
-import { parseNginxErrors } from '../../lib/balancers/nginx/observe.ts'
 import type { NoteSource, SourceReport } from '../../lib/balancers/pools/source.ts'
 import { findProxyListeners, type RunningProxy } from '../../lib/balancers/proxy/proxy.ts'
 import { sumBuckets, type Traffic } from '../../lib/balancers/traffic/traffic.ts'

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { parseHaproxyConfig } from '../../lib/balancers/haproxy/config.ts'
 import { reader } from '../../lib/balancers/haproxy/reader.ts'
-import { readErrors } from '../../lib/balancers/nginx/observe.ts'
+import { readErrors } from '../../lib/balancers/nginx/logs/errors.ts'
 import type { Pool, Server } from '../../lib/balancers/pools/tree.ts'
 import { findAbsentVips } from '../../lib/balancers/proxy/absent-vips.ts'
 import { examineCertificates } from '../../lib/balancers/proxy/certificates.ts'

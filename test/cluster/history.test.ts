@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { LocalDirectorFacts } from '../../lib/checks/lvs-director/facts.ts'
-import { summarizeDirectorLog } from '../../lib/checks/lvs-director/log/gather.ts'
+import { summarizeDirectorLog } from '../../lib/checks/lvs-director/log/summarize.ts'
 import { describePast } from '../../lib/cluster/agent/instance-past.ts'
 import type { Report } from '../../lib/cluster/wire/report.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'

@@ -3,8 +3,8 @@ import { clusterOptions } from '../../lib/cluster/load/options/options.ts'
 import { evaluateRun } from '../../lib/cluster/run/evaluate-run.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import type { Probes } from '../../lib/host/probes/probes.ts'
+import { defaultsOf } from '../../lib/plugin/options/assign.ts'
 import { commonOptions } from '../../lib/plugin/options/common.ts'
-import { defaultsOf } from '../../lib/plugin/options/parse.ts'
 import { models } from './diagnose.ts'
 
 /** Treats a recording as the next run of a monitoring host: it gets the stored past, and continues it. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { summarizeDirectorLog } from '../../lib/checks/lvs-director/log/gather.ts'
+import { summarizeDirectorLog } from '../../lib/checks/lvs-director/log/summarize.ts'
 import { findElectionStates } from '../../lib/cluster/agent/election-state.ts'
 import type { HostView, Instance } from '../../lib/cluster/wire/answer.ts'
 import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'

@@ -8,7 +8,7 @@ import { failure, success } from '../../lib/host/probes/outcome.ts'
 import type { Probes } from '../../lib/host/probes/probes.ts'
 import { realProbes } from '../../lib/host/probes/real-probes.ts'
 import { parseTypedHost } from '../../lib/objects/site/typed-host.ts'
-import { defaultsOf } from '../../lib/plugin/options/parse.ts'
+import { defaultsOf } from '../../lib/plugin/options/assign.ts'
 import { makeStateDirectory } from '../support/probes.ts'
 import { makeDirectory } from '../support/temporary.ts'
 

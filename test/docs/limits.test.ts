@@ -83,7 +83,7 @@ test.each<[row: string, ...values: (string | number)[]]>([
     ...pick('host/boot/probe/files max', 0, 1),
     'host/boot/probe/units maxUnits',
     'host/boot/probe/programs maxSteps',
-    'host/boot/probe/network maxProfiles',
+    'host/boot/probe/network-manager maxProfiles',
     'cluster/agent/boot/find/services maxPorts',
   ],
   [
@@ -104,7 +104,7 @@ test.each<[row: string, ...values: (string | number)[]]>([
     'cluster/wire/saved-snapshot maxPairs',
   ],
   ['the history', 'cluster/wire/history historyLimits', 'cluster/commands/status/history/find maxHistories'],
-  ['the site file', 'cluster/load/file/read-cluster maxSiteBytes', 'objects/site/parse-site limits'],
+  ['the site file', 'cluster/load/file/read-cluster maxSiteBytes', 'objects/site/site-yaml limits'],
   [
     'the file of `--extra-opts`',
     'plugin/options/extra-opts/section sizeLimit',

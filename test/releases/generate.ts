@@ -11,7 +11,7 @@ import { makeClusterPlan } from '../../lib/cluster/load/plan/make-cluster-plan.t
 import { describeCluster } from '../../lib/cluster/load/plan/plan-layout.ts'
 import { realProbes } from '../../lib/host/probes/real-probes.ts'
 import type { Site } from '../../lib/objects/site/site.ts'
-import { defaultsOf } from '../../lib/plugin/options/parse.ts'
+import { defaultsOf } from '../../lib/plugin/options/assign.ts'
 import { within } from '../support/deadline.ts'
 import { checks } from '../support/plan.ts'
 import { siteOf } from './fixtures.ts'

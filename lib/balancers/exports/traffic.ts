@@ -13,9 +13,10 @@ export {
   type TrafficLimits,
   type TrafficQuestion,
 } from '../traffic/judge.ts'
+export { keyOfServer } from '../traffic/keys.ts'
 export { hasImpact, mayAlarm, shortenPast } from '../traffic/past.ts'
 export { isRepaired } from '../traffic/repair.ts'
-export { continueTraffic, keyOfServer, loadTraffic } from '../traffic/saved-traffic.ts'
+export { continueTraffic, loadTraffic } from '../traffic/saved-traffic.ts'
 export { chooseTraffic, listByServer, type ServerTraffic } from '../traffic/select.ts'
 export { evidence, evidenceBelowShare } from '../traffic/significance.ts'
 export {

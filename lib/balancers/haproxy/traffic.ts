@@ -15,10 +15,10 @@ import {
 } from '#proxy/proxy.ts'
 import { type CounterReading, countFailed, followCounters, type RequestCounts } from '#traffic/counters.ts'
 import { findImpact } from '#traffic/impact.ts'
+import { attachTraffic, keyOfAll, keyOfServer } from '#traffic/keys.ts'
 import type { LoggedRequest } from '#traffic/logged-request.ts'
 import { hasImpact, mayAlarm } from '#traffic/past.ts'
 import { followRequests } from '#traffic/requests.ts'
-import { attachTraffic, keyOfAll, keyOfServer } from '#traffic/saved-traffic.ts'
 import {
   bucketRangeSeconds,
   maxRunIntervalSeconds,

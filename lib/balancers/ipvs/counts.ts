@@ -4,7 +4,7 @@
  */
 
 import { orderBy } from '@lvs/host/data'
-import { keyOfServer } from '#traffic/saved-traffic.ts'
+import { keyOfServer } from '#traffic/keys.ts'
 import type { TimeBucket } from '#traffic/traffic.ts'
 import type { Entry, PoolEntries } from './entries.ts'
 

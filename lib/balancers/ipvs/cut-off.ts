@@ -1,6 +1,6 @@
 /** Detects from the IPVS connection list that the clients of a real server are cut off. */
 
-import { keyOfServer } from '#traffic/saved-traffic.ts'
+import { keyOfServer } from '#traffic/keys.ts'
 import { maxRunIntervalSeconds, shareOf, sumBuckets, type TimeBucket } from '#traffic/traffic.ts'
 import { isUnanswered, listBorders, listBuckets } from './counts.ts'
 import type { Entry, PoolEntries } from './entries.ts'

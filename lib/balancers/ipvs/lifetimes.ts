@@ -6,7 +6,7 @@
 
 import { groupAlike, orderBy } from '@lvs/host/data'
 import { sumBy } from 'es-toolkit/math'
-import { keyOfServer } from '#traffic/saved-traffic.ts'
+import { keyOfServer } from '#traffic/keys.ts'
 import { klDivergence } from '#traffic/significance.ts'
 import { minFailures, roundSeconds, slowMs, type TimeBucket } from '#traffic/traffic.ts'
 import { type Entry, hasEnded, type PoolEntries, type ServerEntries } from './entries.ts'

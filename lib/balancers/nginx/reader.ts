@@ -6,9 +6,10 @@ import type { ProxyFiles } from '#proxy/files.ts'
 import type { ProxyReader } from '#proxy/proxy.ts'
 import { deepestBlock, parseNginxFile, readNginxConfig } from './config.ts'
 import { type Directive, flatten } from './directives.ts'
+import { readErrors } from './logs/errors.ts'
 import { readPortsTraffic } from './logs/traffic.ts'
 import { parseComplaints } from './needs.ts'
-import { observeNginx, readErrors } from './observe.ts'
+import { observeNginx } from './observe.ts'
 import { listNginxSettings } from './settings.ts'
 
 const deepestInclude: number = 10

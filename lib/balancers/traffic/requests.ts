@@ -3,6 +3,7 @@
 import { groupAlike } from '@lvs/host/data'
 import type { Probes } from '@lvs/host/probes'
 import type { Deadline } from '@lvs/plugin'
+import { keyOfAll } from './keys.ts'
 import type { LoggedRequest } from './logged-request.ts'
 import { findLostPageRequests, type LostPageRequest, markFailed } from './pages/lost.ts'
 import {
@@ -16,7 +17,7 @@ import {
   selectValidSavedPages,
 } from './pages/page.ts'
 import { findSlowResponses } from './pages/slow.ts'
-import { continueTraffic, keyOfAll, loadTraffic } from './saved-traffic.ts'
+import { continueTraffic, loadTraffic } from './saved-traffic.ts'
 import { summarizeSubjects } from './subjects.ts'
 import { bucketRangeSeconds, defaultFailureThreshold, slowMs, type Traffic } from './traffic.ts'
 import { followVisitors } from './visitors/follow.ts'

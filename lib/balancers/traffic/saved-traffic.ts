@@ -8,7 +8,7 @@ import { presentSeconds } from '@lvs/host/network'
 import type { Probes } from '@lvs/host/probes'
 import { openStored, type StoredFile, storedFiles } from '@lvs/host/state'
 import type { Deadline } from '@lvs/plugin'
-import type { Pool } from '#pools/tree.ts'
+import { poolOf } from './keys.ts'
 import { calmBuckets, continuePast, mayAlarm, shortenPast, sumPast } from './past.ts'
 import {
   bucketRangeSeconds,
@@ -29,20 +29,6 @@ import {
   type TrafficBaseline,
   type TrafficSource,
 } from './traffic.ts'
-
-/** The key for the traffic of a whole program. It cannot collide with a pool, because the name of a pool has no space. */
-export const keyOfAll: string = 'all requests'
-
-/** Returns the key of a server: the key of its pool, a line break, and its own name. */
-export function keyOfServer(pool: string, server: string): string {
-  return `${pool}\n${server}`
-}
-
-/** Returns the key of the pool of a server, and any other key as it is. */
-export function poolOf(key: string): string {
-  const end: number = key.indexOf('\n')
-  return end < 0 ? key : key.slice(0, end)
-}
 
 /** The saved traffic of one subject. */
 interface SavedSubjectTraffic {
@@ -242,17 +228,4 @@ function learnUsualValues(
     share: follow(usual?.share, shareOf(present)),
     ms: isUsual ? follow(usual?.ms, ms ?? 0) : usual?.ms,
   }
-}
-
-/** Adds the traffic of each pool, of each server and of all requests. `find` returns the traffic of a key. */
-export function attachTraffic<Own extends Pick<Pool, 'name' | 'servers'>>(
-  pools: readonly Own[],
-  find: (key: string) => Traffic[] | undefined,
-): { readonly pools: Own[]; readonly traffic: Traffic[] | undefined } {
-  const owns = pools.map(pool => ({
-    ...pool,
-    traffic: find(pool.name),
-    servers: pool.servers.map(server => ({ ...server, traffic: find(keyOfServer(pool.name, server.name)) })),
-  }))
-  return { pools: owns, traffic: find(keyOfAll) }
 }

@@ -2,10 +2,10 @@
 
 import { groupAlike } from '@lvs/host/data'
 import { type AttachedNetwork, presentSeconds } from '@lvs/host/network'
+import { keyOfAll } from './keys.ts'
 import type { LoggedRequest } from './logged-request.ts'
 import { memoizeByItems } from './memoize-lists.ts'
 import { sumPast } from './past.ts'
-import { keyOfAll } from './saved-traffic.ts'
 import {
   bucketBorders,
   bucketRangeSeconds,

@@ -32,13 +32,8 @@ import type { RealServerOptions } from './options.ts'
 import { judgeHalfOpen } from './path/judge/client-paths.ts'
 import { judgePath } from './path/judge/judge.ts'
 import { judgeHealthPorts } from './service/health-ports.ts'
-import {
-  joinServices,
-  judgeBacklog,
-  judgeClosedPorts,
-  judgeQueues,
-  judgeUnreadableSockets,
-} from './service/judge.ts'
+import { joinServices, judgeClosedPorts, judgeUnreadableSockets } from './service/judge.ts'
+import { judgeBacklog, judgeQueues } from './service/judge-queues.ts'
 import { findListening, type ServicePortState } from './service/listening.ts'
 import { addTunnelFix, adviseOnTunnels, judgeTunnels } from './tunnel/judge.ts'
 import { judgeScript } from './vip-script/judge.ts'

@@ -20,21 +20,19 @@ export {
   writeOption,
   writeOptions,
 } from '../plan/call.ts'
+export { type ConfiguredService, listVirtualServices, serversOf } from '../plan/configured-services.ts'
 export { addDirectRequests, chooseDirectRequests } from '../plan/direct-requests.ts'
 export { callOfDescription, optionsOfFile, optionsOfTakeover } from '../plan/director-calls.ts'
 export {
   type ConfigCopy,
-  type ConfiguredService,
   type DirectorInput,
   type FloatingAddress,
   hasOnlyCopies,
   listFloating,
   listOwnVips,
   listPathParts,
-  listVirtualServices,
   type NamedDirector,
   nameDirectors,
-  serversOf,
   vipsOf,
 } from '../plan/directors.ts'
 export {

@@ -1,7 +1,7 @@
 import type { DescribedRealServer } from '@lvs/host/keepalived-conf'
 import type { Site } from '#site/site.ts'
 import { type CheckCall, dropSwitchedOff } from './call.ts'
-import type { ConfiguredService } from './directors.ts'
+import type { ConfiguredService } from './configured-services.ts'
 import type { Plan, PlanService } from './plan.ts'
 import { endpointOf, listDirectRequests, listRemoteServers, type VipEndpoint } from './virtual-services.ts'
 

@@ -23,7 +23,7 @@ import type { Site } from '#site/site.ts'
 import type { SiteOptions, SiteService } from '#site/site-entries.ts'
 import { UserError } from '#site/user-error.ts'
 import { type CheckCall, dropSwitchedOff } from './call.ts'
-import type { ConfiguredService } from './directors.ts'
+import type { ConfiguredService } from './configured-services.ts'
 import { findOffer, listCheckersAt, listCommon } from './offer.ts'
 
 type Options = CheckCall['options']

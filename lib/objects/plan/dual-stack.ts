@@ -2,7 +2,7 @@
 
 import { familyOf } from '@lvs/host/addresses'
 import { groupAlike } from '@lvs/host/data'
-import type { ConfiguredService } from './directors.ts'
+import type { ConfiguredService } from './configured-services.ts'
 
 /** The IPv4 address of a real server and its IPv6 address. */
 type AddressPair = readonly [ipv4: string, ipv6: string]

@@ -4,7 +4,8 @@ import { keysOf } from '@lvs/host/data'
 import { parseSiteKey } from '#site/service-key.ts'
 import type { Site } from '#site/site.ts'
 import type { SiteService } from '#site/site-entries.ts'
-import { type ConfiguredService, listMovingAddresses, type NamedDirector } from './directors.ts'
+import type { ConfiguredService } from './configured-services.ts'
+import { listMovingAddresses, type NamedDirector } from './directors.ts'
 
 /**
  * The services of the site file that no virtual server balances.

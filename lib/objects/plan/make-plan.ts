@@ -10,13 +10,8 @@ import type { Site } from '#site/site.ts'
 import { refuseWithoutDirector, UserError } from '#site/user-error.ts'
 import { adviseJoins, adviseOptions, adviseServices } from './advice.ts'
 import { type CheckCall, dropSwitchedOff } from './call.ts'
-import {
-  type ConfiguredService,
-  type DirectorInput,
-  hasOnlyCopies,
-  listVirtualServices,
-  nameDirectors,
-} from './directors.ts'
+import { type ConfiguredService, listVirtualServices } from './configured-services.ts'
+import { type DirectorInput, hasOnlyCopies, nameDirectors } from './directors.ts'
 import { findWhyUnasked, isDnsOrUdpCall, protocolOf, refuseOtherProtocol } from './dns-udp-calls.ts'
 import { withFirewall } from './firewall.ts'
 import { addHostOptions } from './host-options.ts'

@@ -8,14 +8,8 @@ import { parseSiteKey } from '#site/service-key.ts'
 import type { Site } from '#site/site.ts'
 import { refuseUnknown, UserError } from '#site/user-error.ts'
 import { dropSwitchedOff } from './call.ts'
-import {
-  type ConfiguredService,
-  listFloating,
-  listMovingAddresses,
-  type NamedDirector,
-  serversOf,
-  vipsOf,
-} from './directors.ts'
+import { type ConfiguredService, serversOf } from './configured-services.ts'
+import { listFloating, listMovingAddresses, type NamedDirector, vipsOf } from './directors.ts'
 import type { Mismatch, PlanHost, PlanService } from './plan.ts'
 
 /**

@@ -4,7 +4,7 @@ import { parseAddress, parseEndpoint } from '@lvs/host/addresses'
 import type { DescribedChecker, DescribedRealServer } from '@lvs/host/keepalived-conf'
 import { uniq } from 'es-toolkit/array'
 import { hideInChecker, toPublicHost } from '#config/public-checker.ts'
-import type { ConfiguredService } from './directors.ts'
+import type { ConfiguredService } from './configured-services.ts'
 
 export interface Offer {
   /** A health check speaks TLS on this port. */

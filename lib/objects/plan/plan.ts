@@ -1,7 +1,8 @@
 import type { KeyParts } from '#site/service-key.ts'
 import type { UserError } from '#site/user-error.ts'
 import type { CheckCall } from './call.ts'
-import type { ConfiguredService, NamedDirector } from './directors.ts'
+import type { ConfiguredService } from './configured-services.ts'
+import type { NamedDirector } from './directors.ts'
 import type { NoRequestReason } from './dns-udp-calls.ts'
 
 /** What to monitor in a cluster, as plain data. The files in write/ only format it. */

@@ -13,7 +13,7 @@ import { findPortConvention, mayBePlainHttp, protocols } from '@lvs/host/request
 import { uniq } from 'es-toolkit/array'
 import type { SiteOptions, SiteService } from '#site/site-entries.ts'
 import { type CheckCall, dropSwitchedOff } from './call.ts'
-import type { ConfiguredService } from './directors.ts'
+import type { ConfiguredService } from './configured-services.ts'
 import { makeDnsOrUdpCall, needsTcp } from './dns-udp-calls.ts'
 import { asksForPage, findHostName, findOffer, findServedPort, type Offer } from './offer.ts'
 import { isSecretOption } from './secret-options.ts'

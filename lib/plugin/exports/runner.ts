@@ -1,6 +1,7 @@
 /** `@lvs/plugin/runner` has the single steps of a run, for a suite that extends them or runs many checks in one process. */
 
 export type { Call, Run, RunEnvironment, Suite, Supervisor, UnrenderedResult } from '../check.ts'
+export { defaultsOf, type GivenOption } from '../options/assign.ts'
 export {
   type CommonValues,
   commonOptions,
@@ -17,8 +18,6 @@ export { type Single, takesValue } from '../options/option.ts'
 export { whyRangeNeverTriggers } from '../options/option-types.ts'
 export {
   containsFlag,
-  defaultsOf,
-  type GivenOption,
   type Parsed,
   parseOptions,
   textsOf,

@@ -1,8 +1,8 @@
 /** Builds the notes about options that have no effect in a call, and about thresholds that can never trigger. */
 
 import { quote, withVerb } from '../text/text.ts'
+import type { GivenOption } from './assign.ts'
 import { type AnyValues, type Option, type OptionTable, takesValue } from './option.ts'
-import type { GivenOption } from './parse.ts'
 
 /**
  * Declares options that have no effect in some calls, although the result is right. The output then has a note. If the

@@ -1,18 +1,12 @@
 /** Turns a command line into a call, or into a result that runs no check: the help, the version, or a usage error. */
 
 import type { Call, Check, Mode } from '../check.ts'
+import type { GivenOption } from '../options/assign.ts'
 import { commonIdle, commonOptions, validateCommon } from '../options/common.ts'
 import { renderHelp } from '../options/help.ts'
 import type { IneffectiveOptions } from '../options/ineffective-options.ts'
 import type { OptionTable, OptionValues } from '../options/option.ts'
-import {
-  containsFlag,
-  findName,
-  type GivenOption,
-  type Parsed,
-  parseOptions,
-  textsOf,
-} from '../options/parse.ts'
+import { containsFlag, findName, type Parsed, parseOptions, textsOf } from '../options/parse.ts'
 import type { Result } from '../output/print.ts'
 import { renderLine, renderText } from '../output/render.ts'
 import type { Action } from '../result/action.ts'

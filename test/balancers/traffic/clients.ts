@@ -8,9 +8,9 @@ import {
   type RequestCounts,
 } from '../../../lib/balancers/traffic/counters.ts'
 import { defaultLimits, judgePool } from '../../../lib/balancers/traffic/judge.ts'
+import { keyOfServer } from '../../../lib/balancers/traffic/keys.ts'
 import type { LoggedRequest } from '../../../lib/balancers/traffic/logged-request.ts'
 import { followRequests } from '../../../lib/balancers/traffic/requests.ts'
-import { keyOfServer } from '../../../lib/balancers/traffic/saved-traffic.ts'
 import type { Traffic } from '../../../lib/balancers/traffic/traffic.ts'
 import type { TrafficVerdict } from '../../../lib/balancers/traffic/verdict.ts'
 import { loadVisits } from '../../../lib/balancers/traffic/visitors/visits.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { lintSecurity } from '../../../lib/checks/keepalived-config/host/gather/files.ts'
+import { lintSecurity } from '../../../lib/checks/keepalived-config/host/gather/script-security.ts'
 import type { FileFacts } from '../../../lib/host/files/file-facts.ts'
 import { failure, success } from '../../../lib/host/probes/outcome.ts'
 import { goodConfig, modelOf, scriptFacts } from '../../support/keepalived-config.ts'

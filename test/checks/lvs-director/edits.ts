@@ -8,7 +8,7 @@ import type {
 } from '../../../lib/checks/lvs-director/facts.ts'
 import type { SettingsFacts } from '../../../lib/checks/lvs-director/ipvs/facts.ts'
 import type { LogFacts } from '../../../lib/checks/lvs-director/log/facts.ts'
-import { summarizeDirectorLog } from '../../../lib/checks/lvs-director/log/gather.ts'
+import { summarizeDirectorLog } from '../../../lib/checks/lvs-director/log/summarize.ts'
 import type { OwnVips, VipElsewhere } from '../../../lib/checks/lvs-director/roles/facts.ts'
 import { inspect } from '../../../lib/host/findings/action.ts'
 import type { KeepalivedChild } from '../../../lib/host/keepalived/probe/process.ts'

@@ -1,6 +1,7 @@
 import { utimesSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { gatherLog, summarizeDirectorLog } from '../../../lib/checks/lvs-director/log/gather.ts'
+import { gatherLog } from '../../../lib/checks/lvs-director/log/gather.ts'
+import { summarizeDirectorLog } from '../../../lib/checks/lvs-director/log/summarize.ts'
 import type { DirectorOptions } from '../../../lib/checks/lvs-director/options.ts'
 import type { LogLine, LogReadResult } from '../../../lib/host/log/parse/event.ts'
 import { realProbes } from '../../../lib/host/probes/real-probes.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { ExpectedInstance } from '../../../lib/checks/lvs-director/facts.ts'
-import { summarizeDirectorLog } from '../../../lib/checks/lvs-director/log/gather.ts'
+import { summarizeDirectorLog } from '../../../lib/checks/lvs-director/log/summarize.ts'
 import { findStuckInstances } from '../../../lib/checks/lvs-director/roles/gather/log-errors.ts'
 import { failure, success } from '../../../lib/host/probes/outcome.ts'
 import { line } from '../../host/log/parse/support.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { summarizeDirectorLog } from '../../../lib/checks/lvs-director/log/gather.ts'
+import { summarizeDirectorLog } from '../../../lib/checks/lvs-director/log/summarize.ts'
 import { addTrackedFiles } from '../../../lib/checks/lvs-director/log/tracked-files.ts'
 import type { Tracker } from '../../../lib/host/keepalived-conf/election-settings.ts'
 import { realProbes } from '../../../lib/host/probes/real-probes.ts'

@@ -9,8 +9,8 @@ import { failure } from '../../../lib/host/probes/outcome.ts'
 import type { Probes } from '../../../lib/host/probes/probes.ts'
 import { realProbes } from '../../../lib/host/probes/real-probes.ts'
 import { shareCommands } from '../../../lib/host/probes/share.ts'
+import { defaultsOf } from '../../../lib/plugin/options/assign.ts'
 import { commonOptions } from '../../../lib/plugin/options/common.ts'
-import { defaultsOf } from '../../../lib/plugin/options/parse.ts'
 import { startDeadline } from '../../../lib/plugin/run/clock.ts'
 
 test('shared commands run once, and all others each time', async () => {

@@ -74,6 +74,7 @@ export const directReaders: readonly string[] = [
   'host/system/probe/drop-ins.ts',
   'host/firewall/probe/program.ts',
   'host/firewall/probe/firewall.ts',
+  'host/firewall/probe/iptables.ts',
   'host/network/arp/quick-neighbour-probe.ts',
   'host/keepalived/health/script.ts',
   'host/keepalived/scripts/user.ts',

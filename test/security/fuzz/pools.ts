@@ -2,8 +2,8 @@ import { deflateSync } from 'node:zlib'
 import { readPools } from '../../../lib/checks/ipvs-drift/pools/answer.ts'
 import { judgeRemote } from '../../../lib/checks/ipvs-drift/pools/judge/remote.ts'
 import { remoteOptions } from '../../../lib/checks/ipvs-drift/pools/options.ts'
+import { defaultsOf } from '../../../lib/plugin/options/assign.ts'
 import { commonOptions } from '../../../lib/plugin/options/common.ts'
-import { defaultsOf } from '../../../lib/plugin/options/parse.ts'
 import type { Target } from './target.ts'
 
 const problem = {

@@ -1,6 +1,6 @@
+import { parseNginxErrors } from '../../../lib/balancers/nginx/logs/errors.ts'
 import { prepareBreaks } from '../../../lib/balancers/nginx/logs/failures.ts'
 import { parseComplaints } from '../../../lib/balancers/nginx/needs.ts'
-import { parseNginxErrors } from '../../../lib/balancers/nginx/observe.ts'
 import {
   parseControlGroups,
   parseDestinations,

@@ -19,10 +19,10 @@ import {
   type ProxyObservation,
   type ProxyObservationRequest,
 } from '#proxy/proxy.ts'
+import { attachTraffic, keyOfAll, keyOfServer } from '#traffic/keys.ts'
 import type { LoggedRequest } from '#traffic/logged-request.ts'
 import { hasImpact } from '#traffic/past.ts'
 import { followRequests, type ParsedAccessLog } from '#traffic/requests.ts'
-import { attachTraffic, keyOfAll, keyOfServer } from '#traffic/saved-traffic.ts'
 import { bucketRangeSeconds, slowMs, type Traffic } from '#traffic/traffic.ts'
 import { type EarlierVisits, isAffected, loadVisits } from '#traffic/visitors/visits.ts'
 import { chooseLogs, type EndsRequest, type LogEnd, readLogEnds, type UsableLog } from './ends.ts'

@@ -7,8 +7,8 @@
  */
 
 import { groupAlike } from '@lvs/host/data'
+import { keyOfAll } from '../keys.ts'
 import type { LoggedRequest } from '../logged-request.ts'
-import { keyOfAll } from '../saved-traffic.ts'
 import { maxRunIntervalSeconds, type RequestFailure, tooLarge } from '../traffic.ts'
 import {
   collectClients,

@@ -5,8 +5,8 @@
 
 import { checksum, groupAlike } from '@lvs/host/data'
 import { presentSeconds } from '@lvs/host/network'
+import { poolOf } from '../keys.ts'
 import type { LoggedRequest } from '../logged-request.ts'
-import { poolOf } from '../saved-traffic.ts'
 
 /** What a host saves about a page that has worked. Its times are milliseconds since the epoch. */
 export interface SavedPage {

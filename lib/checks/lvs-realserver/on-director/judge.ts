@@ -19,13 +19,8 @@ import type { ClientPathFacts } from '../path/facts.ts'
 import { judgePath } from '../path/judge/judge.ts'
 import { judgeProgram } from '../proxy/judge/program.ts'
 import { aboutTargets } from '../sentences.ts'
-import {
-  joinServices,
-  judgeBacklog,
-  judgeClosedPorts,
-  judgeQueues,
-  judgeUnreadableSockets,
-} from '../service/judge.ts'
+import { joinServices, judgeClosedPorts, judgeUnreadableSockets } from '../service/judge.ts'
+import { judgeBacklog, judgeQueues } from '../service/judge-queues.ts'
 import { report as reportSockets } from '../service/rules.ts'
 import {
   isAwaited,

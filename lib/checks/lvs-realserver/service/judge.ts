@@ -1,18 +1,16 @@
 import { familyOf, listPorts, namePorts, type ServicePort } from '@lvs/host/addresses'
 import { describeAge, groupAlike } from '@lvs/host/data'
-import { type Action, fix, inspect, runAfter, runCommand, thisHost } from '@lvs/host/findings'
-import { isWildcard, type ListeningProgram, type Socket } from '@lvs/host/network'
+import { type Action, fix, inspect, runAfter, runCommand } from '@lvs/host/findings'
+import { isWildcard, type ListeningProgram } from '@lvs/host/network'
 import type { InactiveService } from '@lvs/host/system'
-import { count, joinWords, plural, quoteWord, say } from '@lvs/plugin/text'
+import { count, joinWords, quoteWord, say } from '@lvs/plugin/text'
 import { uniq } from 'es-toolkit/array'
-import { sumBy } from 'es-toolkit/math'
 import { forecast } from '#advice/forecast.ts'
 import { adviseNonlocalBind } from '#advice/kernel.ts'
-import { commandToStart, setSysctls } from '#advice/persistent-fixes.ts'
+import { commandToStart } from '#advice/persistent-fixes.ts'
 import { joinAlike } from '#core/finding.ts'
 import type { Finding, RuleId } from '#findings.ts'
-import { type ForwardedService, type LocalServerFacts, type SocketFacts, waitingSeconds } from '../facts.ts'
-import type { ClientPathFacts } from '../path/facts.ts'
+import type { LocalServerFacts, SocketFacts } from '../facts.ts'
 import { aboutTargets, adviseToAssumeRedirect, impactOf } from '../sentences.ts'
 import { ifRedirectUnknown } from '../vips/rules.ts'
 import { type ServicePortState, socketEndpointOf } from './listening.ts'
@@ -81,70 +79,6 @@ export function judgeClosedPorts(
   })
 }
 
-/**
- * Reports connections that the service does not accept.
- * The kernel completes connections for a service that hangs, so a TCP_CHECK of the directors passes.
- */
-export function judgeQueues(
-  targets: readonly ForwardedService[],
-  facts: SocketFacts,
-  rises: ClientPathFacts['rises'] = {},
-  hasHealthChecks = true,
-): Finding[] {
-  const full = facts.sockets.filter(
-    socket => socket.waiting !== undefined && !isOnlyForChecks(socket, targets),
-  )
-  if (full.length === 0) return []
-  const number = sumBy(full, socket => socket.waiting ?? 0)
-  const waiting = `${count(number, 'connection')} ${plural(number, 'has', 'have')} been waiting`
-  const dropped = rises.ListenOverflows ?? 0
-  // When the queue is full, the kernel ignores new connections.
-  const unnoticed = hasHealthChecks ? ', but a TCP_CHECK passes' : ''
-  const effect = dropped > 0 ? `, and the kernel dropped ${dropped} more` : unnoticed
-  const program = programOf(full, facts)
-  const reason = program?.suspended ? 'is suspended by a signal' : 'hangs or is overloaded'
-  const text = `${waiting} on ${namePorts(full)} for ${waitingSeconds} s: ${nameProgram(program)} ${reason}${effect}`
-  const filter = uniq(full.map(({ port }) => `sport = :${port}`)).join(' or ')
-  const isHung = (target: ForwardedService): boolean => full.some(socket => isSocketOf(target, socket))
-  return [
-    report('not-accepted', text, {
-      about: aboutTargets(targets.filter(isHung)),
-      clients: dropped > 0 ? 'some fail' : undefined,
-      values: { ports: listPorts(full).join(' '), waiting: number, dropped },
-      actions: program?.suspended
-        ? [fix('Let it continue', `kill -CONT ${program.suspended.join(' ')}`)]
-        : [
-            inspect('Find the process', `sudo ss -lntp ${filter}`),
-            inspect('Check whether it is among those that are stopped or wait for a disk', 'pgrep -a -r D,T'),
-          ],
-    }),
-  ]
-}
-
-function isSocketOf(target: ForwardedService, { protocol, port }: Socket): boolean {
-  const { service } = socketEndpointOf(target)
-  return protocol === service?.protocol && port === service.port
-}
-
-function isOnlyForChecks(socket: Socket, targets: readonly ForwardedService[]): boolean {
-  return (
-    targets.some(({ checkPort }) => checkPort === socket.port) &&
-    !targets.some(target => isSocketOf(target, socket))
-  )
-}
-
-/**
- * Reports connections that were dropped because half-open ones fill the backlog.
- * The kernel counts these drops only without SYN cookies.
- */
-export function judgeBacklog(rises: ClientPathFacts['rises']): Finding[] {
-  const dropped = rises?.TCPReqQFullDrop ?? 0
-  if (dropped === 0) return []
-  const text = say`half-open connections fill the backlog of a port, and SYN cookies are off: ${thisHost} dropped ${count(dropped, 'new connection')} just now`
-  const actions = [setSysctls([['net.ipv4.tcp_syncookies', 1]])]
-  return [report('not-accepted', text, { clients: 'some fail', values: { dropped }, actions })]
-}
-
 export function judgeUnreadableSockets({ sockets }: LocalServerFacts): Finding[] {
   if (sockets?.ok !== false) return []
   return [
@@ -160,7 +94,7 @@ export function joinServices(problems: readonly Finding[]): Finding[] {
 }
 
 /** The program that has all of these ports. */
-function programOf(
+export function programOf(
   ports: readonly ServicePort[],
   { programs = [] }: SocketFacts,
 ): ListeningProgram | undefined {
@@ -170,7 +104,7 @@ function programOf(
   return others.every(other => nameProgram(other) === nameProgram(first)) ? first : undefined
 }
 
-function nameProgram(program: ListeningProgram | undefined): string {
+export function nameProgram(program: ListeningProgram | undefined): string {
   return program?.unit ?? program?.name ?? 'the service'
 }
 

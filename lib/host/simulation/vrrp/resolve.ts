@@ -4,13 +4,7 @@ import type { DetailedTracker } from '#keepalived-conf/election-settings.ts'
 import type { InstanceState, SecondsRange } from '../cluster-state.ts'
 import { assembleMachine } from './assemble.ts'
 import { type AssumedState, stateOf } from './assumed-state.ts'
-import {
-  findEarlyReturn,
-  findReplay,
-  findUnsupportedFeature,
-  listPreEventStates,
-  listPreLoadStates,
-} from './assumptions.ts'
+import { listPreEventStates, listPreLoadStates } from './assumptions.ts'
 import type { Doubt, VipFailoverResult } from './failover-result.ts'
 import type { ClaimedVips, DirectorInstance, VrrpElection } from './layout.ts'
 import { type FinalState, listObstacles } from './obstacles.ts'
@@ -18,6 +12,7 @@ import { findPreEventState, type PreEventState, zeroTimerPhases } from './pre-ev
 import { initialStateOf, makePlan, type SimulationEvent } from './steps.ts'
 import { isSameTracker, listUses } from './trackers.ts'
 import { findTrials, listVipOwners, type Trial, type VipTrialOutcome } from './trial.ts'
+import { findEarlyReturn, findReplay, findUnsupportedFeature } from './unmodelled.ts'
 
 export interface ElectionResult {
   readonly vips: readonly VipFailoverResult[]

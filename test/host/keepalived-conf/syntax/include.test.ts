@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { SourceFile } from '../../../../lib/host/keepalived-conf/sources.ts'
-import { describeInclude, readInclude } from '../../../../lib/host/keepalived-conf/syntax/expand.ts'
+import { describeInclude, readInclude } from '../../../../lib/host/keepalived-conf/syntax/includes.ts'
 import { changesOf } from '../../../../lib/host/keepalived-conf/version.ts'
 import { sourceFile } from '../../../support/config-sources.ts'
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { splitEscaped, splitScript } from '../../../../lib/host/keepalived-conf/values/scripts.ts'
+import { splitEscaped, splitScript } from '../../../../lib/host/keepalived-conf/values/script-words.ts'
 import { anyCharacter } from '../../../support/any-character.ts'
 
 test.each([

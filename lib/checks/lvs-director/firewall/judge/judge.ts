@@ -29,7 +29,8 @@ import { report } from '../rules.ts'
 import { aboutService, nameService, nameServices } from '../services.ts'
 import { judgeAdverts } from './adverts.ts'
 import { judgeMarks } from './marks.ts'
-import { hintForTracking, isLostByTracking, judgeClosing } from './tracking.ts'
+import { isLostByTracking, judgeClosing } from './tracking.ts'
+import { hintForTracking } from './tracking-hints.ts'
 
 /**
  * Traces the packets of clients, health checks and adverts through the firewall rules.

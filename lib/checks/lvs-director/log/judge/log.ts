@@ -4,23 +4,16 @@ import { aboutLogError, type LogError, type UnreadLogPart } from '@lvs/host/log'
 import { judgeMetric, type Metric, state, worst } from '@lvs/plugin'
 import { count, formatPhrase, say } from '@lvs/plugin/text'
 import { sumBy } from 'es-toolkit/math'
-import {
-  adviseOnCause,
-  checkAdverts,
-  countCauses,
-  describeCause,
-  findCause,
-  joinClauses,
-} from '#advice/role-changes.ts'
 import { joinAlike, type ProblemFacts } from '#core/finding.ts'
 import type { Finding } from '#findings.ts'
 import { mayBeSetUp } from '#shared/takeover/judge.ts'
 import { aboutInstances, type DirectorView } from '../../director-view.ts'
 import { limitsOf } from '../../options.ts'
 import type { DirectorRule } from '../../rules.ts'
-import type { InstanceLog, LogFacts } from '../facts.ts'
+import type { LogFacts } from '../facts.ts'
 import { type logRules, report } from '../rules.ts'
 import { allowForMissingLines, describeCovered, describeWindow, judgeReach } from './covered-time.ts'
+import { judgeFlapping } from './flapping-roles.ts'
 import { judgePriorities } from './priorities.ts'
 
 /**
@@ -254,53 +247,4 @@ function judgeOtherLog({ started, keepalived }: DirectorView, log: LogFacts): Fi
   // journald may have had a filter when keepalived started.
   const logAgain = fix('Make keepalived log again, or use --log FILE for another log', daemon.reload)
   return [reportUnread({ what: 'the log of keepalived', text, hint: log.isFile ? undefined : [logAgain] })]
-}
-
-const shownSteps = 20
-
-/** Compares the changes of role of the instance that has the most with --transitions-warning and --transitions-critical. */
-function judgeFlapping(view: DirectorView, log: LogFacts): Finding {
-  const { options, instances, facts } = view
-  const busiest = log.instances.toSorted((one, other) => other.changes - one.changes)[0]
-  const changes = busiest?.changes ?? 0
-  const limits = limitsOf('transitions', options)
-  const metric: Metric = { label: 'transitions', value: changes, unit: '', ...limits, min: 0 }
-  const window = (judgeMetric(metric) === 'OK' ? describeCovered : describeWindow)(view, log)
-  const text =
-    busiest === undefined || changes === 0
-      ? `no instance changed its role within ${window}`
-      : `${busiest.instance} changed its role ${changes === 1 ? 'once' : `${changes} times`} within ${window}`
-  const device = instances.find(({ expected }) => expected.name === busiest?.instance)?.expected.interface
-  const disruptions =
-    changes === 0 ? [] : (busiest?.steps ?? []).filter(({ isUpset: isDisruption }) => isDisruption)
-  const causes = countCauses(disruptions.map(({ cause }) => cause))
-  const [main] = causes
-  const actions = main === undefined ? [findCause, checkAdverts(device)] : adviseOnCause(main, device)
-  // The sentence names only the worst instance, but the finding is about all that exceed the threshold.
-  const names = log.instances.flatMap(instance =>
-    judgeMetric({ ...metric, value: instance.changes }) === 'OK' ? [] : instance.instance,
-  )
-  const about = joinAbout([
-    { instances: names },
-    aboutInstances(instances.filter(({ expected }) => names.includes(expected.name))),
-  ])
-  const details = [
-    ...log.instances
-      .filter(instance => instance.changes > 0)
-      .map(instance => `${instance.instance}: ${instance.changes}`),
-    ...(busiest === undefined || changes === 0 ? [] : listSteps(busiest, facts.now)),
-  ]
-  const values = { instance: busiest?.instance, changes, window, cause: main?.kind }
-  const found = report('flapping', text, { metric, about, values, actions, details })
-  if (main === undefined) return found
-  return { ...found, text: say`${found.text}: ${joinClauses(causes.map(cause => describeCause(cause)))}` }
-}
-
-/** `5 min ago: VI_1 entered FAULT state after interface eth0 went down` */
-function listSteps({ instance, steps = [] }: InstanceLog, now: number): string[] {
-  return steps.slice(-shownSteps).map(({ time, to, cause }) => {
-    const change = to === 'FAULT' ? 'entered FAULT state' : `became ${to}`
-    const showsOnlyCause = to === undefined || to === 'stopped' || cause.kind === 'unlogged'
-    return `${describeAge((now - time) / 1000)} ago: ${showsOnlyCause ? '' : `${instance} ${change} after `}${describeCause(cause)}`
-  })
 }

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { removeFiles } from '../../../../../lib/cluster/commands/objects/objects.ts'
 import { objectsOptions } from '../../../../../lib/cluster/commands/objects/options.ts'
 import { realProbes } from '../../../../../lib/host/probes/real-probes.ts'
-import { defaultsOf } from '../../../../../lib/plugin/options/parse.ts'
+import { defaultsOf } from '../../../../../lib/plugin/options/assign.ts'
 import { within } from '../../../../support/deadline.ts'
 import { need } from '../../../../support/need.ts'
 import {

@@ -1,5 +1,5 @@
 /**
- * Records what systemd-networkd, netplan and NetworkManager set up at boot, as effects in `programs`. It runs none of them.
+ * Records what systemd-networkd and netplan set up at boot, as effects in `programs`. It runs neither.
  * `isSure` means that the boot certainly makes a change, and an `obstacle` says why it does not.
  */
 
@@ -9,7 +9,7 @@ import type { Interface } from '#network/parse/interface.ts'
 import { networkDirectories } from '#system/systems.ts'
 import { addAddress, addGateway, type BootChange, makeInterface, raiseInterface } from '../parse/commands.ts'
 import { findValue, isYes, type SystemdEntry, selectEntries } from '../parse/lines.ts'
-import { connectionFields, parseConnections, parseNetworkd } from '../parse/network-files.ts'
+import { parseNetworkd } from '../parse/network-files.ts'
 import { allHold, type Programs } from './call.ts'
 import type { BootOrigin } from './effect.ts'
 import type { BootFiles } from './files.ts'
@@ -17,7 +17,6 @@ import type { BootFiles } from './files.ts'
 const ofNetworkd: readonly string[] = ['/etc', '/run', '/usr/lib', '/lib'].map(
   root => `${root}/systemd/network`,
 )
-const maxProfiles = 100
 
 /** Follows the start of systemd-networkd. For each interface, it only applies the first file that matches. */
 export async function startNetworkd(
@@ -151,44 +150,4 @@ function readEntry({ key, value }: SystemdEntry, device: string): BootChange[] {
       ? { kind: 'lease', name: device }
       : { kind: 'setting', name: 'net/ipv4/ip_forward', value: '1' },
   ]
-}
-
-/** Follows the start of NetworkManager. Only root may read its files, but every user may query it with nmcli. */
-export async function startNetworkManager(service: BootOrigin, programs: Programs): Promise<void> {
-  const { files, effects } = programs
-  const listed = await files.ask('nmcli', '-t', '-e', 'no', '-f', connectionFields, 'connection', 'show')
-  if (listed === undefined && service.obstacle === undefined)
-    for (const path of await files.expand('/etc/NetworkManager/system-connections/*', 'network'))
-      effects.mentionFile((await files.read(path, 'network')) ?? '', path, service)
-  const all = parseConnections(listed ?? '')
-  if (all.length > maxProfiles) files.noteExcess('network', maxProfiles, 'profiles of NetworkManager')
-  const fields =
-    'connection.interface-name,ipv4.method,ipv4.addresses,ipv6.addresses,ipv4.gateway,ipv6.gateway'
-  const profiles = []
-  for (const profile of all.slice(0, maxProfiles)) {
-    const shown: string =
-      (await files.ask('nmcli', '-e', 'no', '-g', fields, 'connection', 'show', profile.uuid)) ?? ''
-    const [name, method, ...values] = shown.split('\n')
-    profiles.push({ ...profile, name: name || profile.device, method, values })
-  }
-  for (const { uuid, isAutomatic, device, file, name, method, values } of profiles) {
-    // Of two profiles for one interface, a boot activates only one.
-    const hasRival: boolean = profiles.some(
-      other => other.uuid !== uuid && other.isAutomatic && other.name === name,
-    )
-    const origin: BootOrigin = {
-      ...service,
-      place: file,
-      isSure: service.isSure && device !== '' && !hasRival,
-      obstacle: isAutomatic ? service.obstacle : { reason: 'not automatic', name: uuid, detail: 'nmcli' },
-    }
-    const addresses: string[] = values.slice(0, 2).flatMap(each => each.split(', '))
-    const changes: BootChange[] = [
-      { kind: 'interface', name },
-      ...(method === 'auto' ? [{ kind: 'lease' as const, name }] : []),
-      ...addresses.flatMap(address => addAddress(address, name)),
-      ...values.slice(2).flatMap(addGateway),
-    ]
-    for (const change of changes) programs.apply([change], origin)
-  }
 }
