@@ -47,7 +47,7 @@ import {
   type ReloadContext,
 } from './judge-services.ts'
 import { isStopped, listHeld } from './pending.ts'
-import type { ReloadPlan } from './simulation/plan.ts'
+import { hasTest, type ReloadPlan } from './simulation/plan.ts'
 import { applyServices } from './simulation/services.ts'
 
 /** Simulates the reload of one director, or its start if keepalived is stopped. `earlier` are the directors before it. */
@@ -87,10 +87,10 @@ export function simulateReload(
   }
 }
 
-/** Returns the result of a start with the new file. A failed test of reload_check_config then ends keepalived (`strict`). */
-function findStartResult({ mistakes, plan: { result } }: PlannedReload): ReloadPlan['result'] {
+/** Returns the result of a start with the new file. If that has reload_check_config, a failed test ends keepalived (`strict`). */
+function findStartResult({ mistakes, next, testFailure }: PlannedReload): ReloadPlan['result'] {
   if (mistakes.some(({ isFatal }) => isFatal)) return 'fatal'
-  return result === 'strict' || result === 'test fails' ? 'strict' : 'loaded'
+  return hasTest(next) && testFailure !== undefined ? 'strict' : 'loaded'
 }
 
 function* describeState({ host, waiting, health: { passed } }: PlannedReload): Generator<string> {

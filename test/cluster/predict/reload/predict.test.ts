@@ -184,6 +184,18 @@ describe('the verdict', () => {
       'd2 CRITICAL keepalived-would-end',
     ],
     [
+      'a start with a typing mistake, if only the old file has reload_check_config',
+      { d2: replace(/reload_check_config.*/, 'nopremt') },
+      { ...tested, isStopped: true },
+      'd2 WARNING file-has-mistake',
+    ],
+    [
+      'a start with a typing mistake, reload_check_config, and a change that a reload refuses',
+      { d2: chain(tested.loaded, add('instance', 'nopremt'), add('top', 'instance b')) },
+      { isStopped: true },
+      'd2 CRITICAL keepalived-would-end',
+    ],
+    [
       'an include that was not copied',
       { d2: add('top', 'include absent.conf') },
       {},

@@ -109,6 +109,8 @@ export interface Scene {
   readonly confirmed?: readonly string[]
   /** Ask about a restart of d2 instead. */
   readonly isRestart?: boolean
+  /** keepalived does not run on d2. */
+  readonly isStopped?: boolean
 }
 
 const added: readonly string[] = [21, 23, 29, 31, 32].map(each => `192.0.2.${each}`)
@@ -159,7 +161,7 @@ export async function predict(
     }
     return {
       host,
-      instances: [{ name: 'WEB', role, held, notHeld }],
+      instances: [{ name: 'WEB', role: host === 'd2' && scene.isStopped ? 'stopped' : role, held, notHeld }],
       table,
       settings: scene.settings,
       igmpSenders: scene.igmpSenders,

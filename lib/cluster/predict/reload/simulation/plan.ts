@@ -212,7 +212,7 @@ function findResult(loaded: Configuration, next: NewFile, edits: readonly Edit[]
 }
 
 /** True if the configuration has reload_check_config. */
-function hasTest({ outline }: Configuration): boolean {
+export function hasTest({ outline }: Configuration): boolean {
   return (outline?.entries ?? []).some(
     ([keyword, , , block]) =>
       keyword === 'global_defs' && block?.some(([each]) => each === 'reload_check_config'),
