@@ -112,6 +112,19 @@ describe('virtual servers', () => {
     expect(failOver(withReport(await lookAt(pair(balancing()), vouching), report))).toBe(vouched)
   })
 
+  test.each([
+    [['lvs2'], 'CRITICAL'],
+    [['lvs2', 'lvs3'], 'CRITICAL'],
+    [['lvs2', 'lvs1'], 'WARNING'],
+  ])('if %j of three directors drop some clients, a failover to lvs2 is %s', async (hosts, state) => {
+    const snapshot = await lookAt([150, 100, 50].map(priority => ({ config: balancing()(priority) })))
+    const reports = hosts.map(host =>
+      reportOf({ ...director, host }, 'firewall-limit', 'a low limit', { state: 'WARNING' }),
+    )
+    const { concerns } = predictFailure(makeCluster(reports.reduce(withReport, snapshot)), [{ host: 'lvs1' }])
+    expect(concerns.find(({ values }) => values?.reason === 'firewall-limit')?.state).toBe(state)
+  })
+
   test('a standby without a table', async () => {
     const snapshot = await lookAt(pair(balancing(), {}, { view: { table: undefined } }), vouching)
     expect(failOver(snapshot)).toBe('UNKNOWN service')

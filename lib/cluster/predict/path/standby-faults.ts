@@ -90,7 +90,7 @@ function judgeStandbyFault(
     unknown: ['UNKNOWN', `may not serve all clients of ${names}`],
     none: ['WARNING', `serves ${names} with a problem`],
   } as const
-  const [state, outcome] = outcomes[findFailing(problem, concerned, cluster)]
+  const [state, outcome] = outcomes[findFailing(problem, concerned, vips, cluster)]
   return {
     rule: state === 'UNKNOWN' ? 'cannot-predict' : 'service-would-fail',
     state,
@@ -118,7 +118,8 @@ function mayUseServer(director: Director | undefined, server: string): boolean {
 function findFailing(
   problem: Problem,
   concerned: readonly Service[],
-  { weighed, findDirector }: Cluster,
+  vips: readonly string[],
+  { weighed, findDirector, findVip }: Cluster,
 ): 'all' | 'some' | 'unknown' | 'none' {
   const { host, rule, check, values } = problem
   if (values.role === 'standby') {
@@ -139,8 +140,10 @@ function findFailing(
   if (problem.breaks?.includes('way') && realServers.length > 0 && realServers.every(isRemoved)) return 'none'
   const { state, clients } = findRule(check, rule) ?? {}
   if (state === 'CRITICAL') return 'all'
-  // If another host has the same problem, a failover makes nothing worse. `weighed` includes the dismissed problems.
-  if (weighed.some(problem => problem.rule === rule && problem.host !== host)) return 'none'
+  // A failover makes nothing worse if another host has the same problem, and each VIP owner too. `weighed` includes dismissed ones.
+  const hosts = new Set(weighed.flatMap(other => (other.rule === rule ? other.host : []))).add(host)
+  if (hosts.size > 1 && vips.every(vip => findVip(vip).holders.every(owner => hosts.has(owner))))
+    return 'none'
   // The table has a server or a port that no health check tests.
   if (problem.shows === 'loaded file') return 'unknown'
   return clients === 'some fail' && check === 'check_lvs_director' ? 'some' : 'none'
