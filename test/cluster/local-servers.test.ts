@@ -14,6 +14,7 @@ import { readCall } from '../../lib/plugin/run/call.ts'
 import { examine } from '../../lib/plugin/run/run.ts'
 import { modelOf } from './description/support.ts'
 import { type Director, instance, probesOf, siteFile, stopped, vip } from './lvs-failover/cluster.ts'
+import { section } from './settings/support.ts'
 
 const [lvs1, lvs2, web1] = ['192.0.2.1', '192.0.2.2', '192.0.2.21']
 
@@ -32,7 +33,13 @@ async function gather(
   if ('exitCode' in call) throw new Error(call.stdout)
   const probes = probesOf([1, 2].map(last => ({ config: makeConfig(last), ...changes[last - 1] })))
   const { facts } = await examine(call, new AbortController().signal, { probes, colour: false })
-  return makeCluster((facts as { snapshot: Snapshot }).snapshot)
+  const { snapshot } = facts as { snapshot: Snapshot }
+  // The answers of these agents have no settings.
+  const views = snapshot.views.map(view => ({
+    ...view,
+    settings: changes[['lvs1', 'lvs2'].indexOf(view.host)]?.view?.settings,
+  }))
+  return makeCluster({ ...snapshot, views })
 }
 
 const listRules = ({ concerns }: Prediction) => concerns.map(({ rule }) => rule)
@@ -54,6 +61,20 @@ describe('both directors are in both files', () => {
     const down = { weights: { [lvs2]: null } }
     const prediction = predictFailure(await gather(both, [down, down]), [{ host: 'lvs1' }])
     expect(listRules(prediction)).toContain('no-server-would-remain')
+  })
+
+  test.each([
+    ['eth0', 'CRITICAL'],
+    ['eth1', 'UNKNOWN'],
+  ])('if the last real server has its address on eth0, the loss of %s is %s', async (name, state) => {
+    const down = { weights: { [lvs1]: null } }
+    const cluster = await gather(
+      last => both(last).replace('priority', 'track_interface {\neth1\n}\n$&'),
+      [down, { ...down, view: { settings: [section('address', { address: `${lvs2}/24 on eth0` })] } }],
+    )
+    expect(stateOf(predictFailure(cluster, [{ host: 'lvs2', tracker: { kind: 'interface', name } }]))).toBe(
+      state,
+    )
   })
 
   test('work begins only after the real server is drained', async () => {

@@ -122,11 +122,14 @@ export function predictFailure(
   )
 }
 
-/** True if a director loses its only interface, and so the servers on it. One own IPv4 address counts as one interface. */
-function isCutOff({ host, tracker }: FailureEvent, { findDirector }: Cluster): boolean {
+/** True if a director loses the interface of its only IPv4 address, and so its servers. Without its settings, any one counts. */
+function isCutOff({ host, tracker }: FailureEvent, { findDirector, settings }: Cluster): boolean {
   const addresses: readonly string[] = findDirector(host)?.description?.addresses ?? []
   const own: string[] = addresses.filter(address => familyOf(address) === 4 && !isLoopbackAddress(address))
-  return tracker?.kind === 'interface' && own.length === 1
+  if (tracker?.kind !== 'interface' || own.length !== 1) return false
+  return settings
+    .listOwnSubnets(host)
+    .every(({ address, device }) => address !== own[0] || device === tracker.name)
 }
 
 /**
