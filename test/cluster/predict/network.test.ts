@@ -97,6 +97,24 @@ describe('the network of the standby differs', () => {
     expect(findFailoverRisks(cluster)?.weaknesses).toHaveLength(state === 'CRITICAL' ? 1 : 0)
   })
 
+  test.each([
+    [4, 'default dev eth0 metric 1024 pref medium', '', 'UNKNOWN'],
+    [4, 'default dev eth0 scope link metric 1024', '', 'CRITICAL'],
+    [6, 'default dev eth0 metric 1024 pref medium', '', 'UNKNOWN'],
+    [6, 'default dev eth0 scope link metric 1024', '', 'OK'],
+    [6, 'default via fe80::1 dev eth0 metric 1024', 'default dev eth0 metric 1024 pref medium', 'UNKNOWN'],
+  ])(
+    'NAT for IPv%d with %j on the owner and %j on the standby is %s',
+    async (family, routes, other, state) => {
+      const config = (priority: number): string => {
+        const text = balancing({ method: 'NAT' })(priority)
+        return family === 4 ? text : text.replaceAll('192.0.2.', '2001:db8::').replace('/24', '/64')
+      }
+      const { concerns } = predictFailure(await build(config, { routes }, { routes: other }), death)
+      expect(concerns.find(({ values }) => values?.reason === 'network differs')?.state ?? 'OK').toBe(state)
+    },
+  )
+
   test('a tested failover answers a doubt, but not a known problem', async () => {
     expect(stateOf(predictFailure(await build(balancing(), {}, { filter: ban }, vouching), death))).toBe('OK')
     const [concern] = predictStop(await build(balancing(), {}, { mtu: 1400 }, vouching), 'lvs1').concerns

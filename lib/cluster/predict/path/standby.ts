@@ -149,7 +149,11 @@ function describePath(
     needsRoute: kind !== 'direct' || methods.has('TUN') || filtersSenders || isServer,
     hasDefaultRoute: settings
       .list(host, 'route')
-      .some(({ name, value }) => name === 'route default' && value.includes(':') === (familyOf(vip) === 6)),
+      .some(
+        ({ name, value }) =>
+          name === 'route default' &&
+          (hidesFamily(name, value) || value.includes(':') === (familyOf(vip) === 6)),
+      ),
   }
 }
 
@@ -215,6 +219,11 @@ function judgeLink(
 
 const deadEnd: RegExp = /\b(?:blackhole|unreachable|prohibit)\b|^dev lo\b/
 
+/** True for a default route that may be of either family. One of IPv6 without `via` always has a metric, and no scope. */
+function hidesFamily(name: string, route = ''): boolean {
+  return name === 'route default' && /^(?:\w+ )?dev \S+ (?:table \S+ )?metric /.test(route)
+}
+
 /** Removes the options of a route that do not change its next hop. */
 function withoutTuning(route: string | undefined): string | undefined {
   return route?.replace(/ (?:(?:metric|src|init[cr]wnd) \S+|onlink)/g, '')
@@ -228,8 +237,9 @@ function judgeRoute(difference: SectionDifference, path: PathRequirements): Effe
   const { name, before, after } = difference
   // Without the priority of a rule and without a MAC address, a colon only occurs in an IPv6 address.
   const line: string = `${name} ${(after ?? before ?? '').replace(/^\d+: |lladdr \S+/, '')}`
-  if (withoutTuning(before) === withoutTuning(after) || /:|IPv6/.test(line) !== (familyOf(path.vip) === 6))
-    return undefined
+  const isUnclear: boolean = hidesFamily(name, before) || hidesFamily(name, after)
+  const isOtherFamily: boolean = !isUnclear && /:|IPv6/.test(line) !== (familyOf(path.vip) === 6)
+  if (withoutTuning(before) === withoutTuning(after) || isOtherFamily) return undefined
   // The standby only lacks an obstacle, or an entry that ARP replaces.
   if (after === undefined && (deadEnd.test(before ?? '') || name.startsWith('permanent '))) return undefined
   const [, target] = /(?:^route|neighbour| to) ([\da-f]*[.:]\S+)/.exec(line) ?? []
@@ -239,7 +249,7 @@ function judgeRoute(difference: SectionDifference, path: PathRequirements): Effe
   if (includesAny(target, path.servers)) return mayStop
   // The setting does not lead to the servers, so from here on it only matters for the path to the clients.
   if (!path.needsRoute) return undefined
-  if (path.kind === 'direct') return mayStop
+  if (path.kind === 'direct' || isUnclear) return mayStop
   if (name === 'route default' && !path.hasDefaultRoute) return { is: 'stops', whom: 'remote clients of' }
   if (
     // A rule that discards all packets from the VIP, without a further condition.
