@@ -1,8 +1,12 @@
 import { expect, test } from 'vitest'
 import { dependencies, linksOf } from '../../lib/checks/shared/dependencies.ts'
+import { makeCluster } from '../../lib/cluster/model/cluster.ts'
+import { traceOrigins } from '../../lib/cluster/model/group/trace.ts'
+import type { Problem } from '../../lib/cluster/model/problem.ts'
 import type { ClusterComponent } from '../../lib/host/findings/part.ts'
 import { logErrorKinds } from '../../lib/host/log/parse/errors.ts'
 import { checks } from '../support/contract.ts'
+import { healthy } from './support.ts'
 
 const rules = checks.flatMap(check => Object.entries(check.rules))
 const links = rules.flatMap(([, rule]) =>
@@ -31,4 +35,17 @@ test('no part depends on itself, and some symptom depends on each part that a ru
   }
   const needed = new Set([...new Set(links.flatMap(({ shows }) => shows ?? []))].flatMap(part => reach(part)))
   expect(links.flatMap(({ breaks = [] }) => breaks).filter(part => !needed.has(part))).toEqual([])
+})
+
+test('the root of a cycle of three problems is the same member in any order', () => {
+  const cluster = makeCluster(healthy)
+  const common = { host: 'd1', check: 'check_lvs_director', place: 'director', state: 'WARNING', values: {} }
+  const problems = Object.entries({ effect: [], one: ['two'], two: ['three'], three: ['one', 'effect'] }).map(
+    ([rule, explains]) => ({ ...common, rule, explains }) as unknown as Problem,
+  )
+  for (const at of problems.keys()) {
+    const origins = traceOrigins([...problems.slice(at), ...problems.slice(0, at)], cluster)
+    const roots = [...origins.values()].flatMap(({ causes }) => [...causes].map(({ rule }) => rule))
+    expect(roots).toEqual(['one', 'one', 'one', 'one'])
+  }
 })

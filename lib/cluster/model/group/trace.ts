@@ -8,7 +8,7 @@
 import { isListedInExplains } from '@lvs/checks/rules'
 import type { ClusterComponent } from '@lvs/host/findings'
 import { severity } from '@lvs/plugin'
-import { uniq } from 'es-toolkit/array'
+import { sortBy, uniq } from 'es-toolkit/array'
 import type { Subjects } from '#load/plan/address-index.ts'
 import { findRule, hasTrait, isMisreading, isMistakeInFile } from '#rules/rule-index.ts'
 import type { ClusterParts, Service } from '../parts.ts'
@@ -67,13 +67,14 @@ export function traceOrigins(problems: readonly Problem[], parts: ClusterParts):
     const causesOf = (problem: Problem) =>
       needsOf(problem).flatMap(({ links }) => links.map(({ cause }) => cause))
     // The choice must not depend on the order of the problems.
-    const ranked = unresolved.toSorted(
-      (one, other) =>
-        places.indexOf(other.place) - places.indexOf(one.place) ||
-        Number(one.host > other.host) - Number(one.host < other.host),
-    )
+    const ranked = sortBy(unresolved, [({ place }) => -places.indexOf(place), 'host'])
     const mutual = ranked.find(each => causesOf(each).some(cause => causesOf(cause).includes(each)))
-    for (const each of [mutual ?? unresolved.slice(0, 1)].flat()) markAsRoot(each)
+    const isInCycle = (problem: Problem): boolean => {
+      const found = new Set(causesOf(problem))
+      for (const each of found) if (!origins.has(each)) for (const cause of causesOf(each)) found.add(cause)
+      return found.has(problem)
+    }
+    for (const each of [mutual ?? sortBy(ranked, ['rule']).find(isInCycle) ?? ranked].flat()) markAsRoot(each)
   }
   return origins
 }
