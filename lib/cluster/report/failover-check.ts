@@ -68,7 +68,7 @@ function describeOutlook(
   const maintenance =
     planned.length === 0 ? '' : `, while ${withVerb(planned, 'is', 'are', 3)} in maintenance`
   const played = count(failures, 'single failure')
-  return `${isSafe ? `clients are served after ${failures === 1 ? 'the only' : 'each of'} ${played}` : `the check has simulated ${played}`}${maintenance}`
+  return `${isSafe ? `clients are served after ${failures === 1 ? 'the only single failure' : `each of ${played}`}` : `the check has simulated ${played}`}${maintenance}`
 }
 
 function listMetrics({

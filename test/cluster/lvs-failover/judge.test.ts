@@ -267,3 +267,8 @@ test('the health check that it advises fits the protocol', async () => {
   expect(text).toContain('UDP_CHECK')
   expect(text).not.toContain('TCP_CHECK')
 })
+
+test('the summary does not count the only failure', async () => {
+  const text: string = JSON.stringify(await judge(check, advice([{ config: 'global_defs {\n}\n' }], [])))
+  expect(text).toContain('after the only single failure')
+})
