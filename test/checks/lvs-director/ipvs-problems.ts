@@ -108,6 +108,13 @@ export const ipvsProblems: Readonly<Record<keyof typeof ipvsRules, Readonly<Reco
       ),
       names: ['ID 15', 'expected 51'],
     },
+    'it sends with ID 0': {
+      facts: master(
+        withSyncDaemons('master'),
+        withPath({ limits: { daemons: [{ role: 'master', interface: 'eth0', id: 0 }] } }),
+      ),
+      names: ['ID 0', 'expected 51'],
+    },
     'it was stopped': { facts: seen('sync-stopped'), names: ['master', 'VI_1'] },
     'it runs as master on a BACKUP': {
       facts: backup(withSyncDaemons('master')),

@@ -118,6 +118,10 @@ export const quietSituations: Readonly<Record<string, DirectorFacts>> = {
 
   'without NAT, the kernel need not forward': master(withNat(0, 0), withSetting('forward4', 0)),
   'both sync daemons run, as configured': master(syncsAlways, withSyncDaemons('master', 'backup')),
+  'the sync daemon of a BACKUP accepts each ID': backup(
+    withSyncDaemons('backup'),
+    withPath({ limits: { daemons: [{ role: 'backup', interface: 'eth0', id: 0 }] } }),
+  ),
   'the sync daemon follows a change of role 3 s ago': master(
     withSyncDaemons('backup'),
     loggedRole('MASTER', 3),

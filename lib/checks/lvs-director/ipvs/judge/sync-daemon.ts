@@ -60,7 +60,7 @@ function judgeSettings(view: DirectorView): Finding[] {
   if (daemon?.id === undefined || daemon.instance === undefined) return []
   const { interface: link, id } = daemon
   return (view.facts.path?.limits?.daemons ?? []).flatMap(({ role, ...found }) => {
-    if (found.interface === link && (found.id === id || found.id === 0)) return []
+    if (found.interface === link && (found.id === id || (role === 'backup' && found.id === 0))) return []
     const text = `the IPVS sync daemon uses sync ID ${found.id} on ${found.interface}, expected ${id} on ${link}: a failover will break open connections`
     const values = { syncId: found.id, interface: found.interface, expectedId: id, expectedInterface: link }
     const actions = [runCommand(startDaemon(role, daemon, role))]
