@@ -19,15 +19,19 @@ const denied = failure('denied', 'this host forbids the connection (firewall)')
 const connection = { address: '192.0.2.11', port: 80, connectMs: 1 }
 const silent = failure('timeout', 'no answer within 5 s')
 
-/** Connections of the other director, before and after the health checks: the second time each real server has more. */
-const copies = [1, 3, 1, 3].map(max =>
-  ['0B', '0C', '0D', '0E']
-    .flatMap(host =>
-      Array.from({ length: max }, (_, at) => `C0000264 C8${host.slice(1)}${at} C000020A 0050 C00002${host}`),
-    )
-    .map(each => `TCP ${each} 0050 ESTABLISHED SYNC       899\n`)
-    .join(''),
-)
+/** Connections of the other director, before and after the health checks: the second time each real server has `added` more. */
+const copies = (added: number): string[] =>
+  [1, 1 + added, 1, 1 + added].map(max =>
+    ['0B', '0C', '0D', '0E']
+      .flatMap(host =>
+        Array.from(
+          { length: max },
+          (_, at) => `C0000264 C8${host.slice(1)}${at} C000020A 0050 C00002${host}`,
+        ),
+      )
+      .map(each => `TCP ${each} 0050 ESTABLISHED SYNC       899\n`)
+      .join(''),
+  )
 
 /** The hosts of all real servers answer ARP. */
 const nearby: NonNullable<Host['commands']> = {
@@ -131,11 +135,17 @@ export const health: Scenarios = {
     ],
   },
   'the real servers drop the packets of this director, but not those of the other one': {
-    ...ask(shop(), kernel(vip), allOf(silent), copies),
+    ...ask(shop(), kernel(vip), allOf(silent), copies(2)),
     state: 'CRITICAL',
     rules: ['no-real-server'],
     names: ['no answer from all 4 real servers, although the other director reaches them'],
     hints: ['firewall', '192.0.2.11'],
+  },
+  'one more connection to each real server does not show that the other director reaches it': {
+    ...ask(shop(), kernel(vip), allOf(silent), copies(1).slice(0, 2), { ...nearby, ...unpinged }),
+    state: 'CRITICAL',
+    rules: ['no-real-server'],
+    names: ['all 4 real servers', 'probably a firewall'],
   },
   'this host lacks the routes to two real servers, and a router to the others': {
     ...ask(shop(), kernel(vip), {
@@ -234,7 +244,7 @@ export const health: Scenarios = {
     hints: ['ping 192.0.2.11', 'firewall'],
   },
   'the service hangs: it accepts connections, so the network is well': {
-    ...ask(shop(...getHealth), kernel(vip), allOf({ ...silent, connection }), copies),
+    ...ask(shop(...getHealth), kernel(vip), allOf({ ...silent, connection }), copies(2)),
     state: 'CRITICAL',
     rules: ['no-real-server'],
     names: ['no usable real server: /health does not answer on all 4 real servers'],

@@ -9,7 +9,7 @@ import { type Deadline, remaining } from '@lvs/plugin'
 import type { CheckCandidate } from './choose-checks.ts'
 import { isUnreached, type RepeatedCheckResult } from './contradiction.ts'
 
-/** The minimum number of new connections that proves anything. A single one may be an old one that was idle. */
+/** The minimum number of new connections to one real server that proves anything. A single one may be an old one that was idle. */
 const minNewConnections = 2
 /** A list with fewer connections than this is complete. */
 const completeListSize = 5_000
@@ -39,7 +39,8 @@ function findAnswering(
   const fresh = certain.filter(
     connection => connection.state !== 'SYN_RECV' && !known.has(keyOfConnection(connection)),
   )
-  return new Set(fresh.length < minNewConnections ? [] : fresh.map(({ server }) => formatHexEndpoint(server)))
+  const byHost = Map.groupBy(fresh, ({ server }) => formatHexEndpoint(server))
+  return new Set([...byHost].flatMap(([host, { length }]) => (length < minNewConnections ? [] : host)))
 }
 
 /** Seconds to wait for a client of the other director, if no real server answers this one. */
