@@ -35,12 +35,11 @@ export async function gatherConfig(
   const { peer, backup } = options
   const located = await locate(options, probes)
   if (!located.ok) return { path: defaultConfigs[0], reading: located }
-  const { path, configId, namespace, programs, root, manager, isDraft } = located.value
-  // The keepalived of this host does not read the file of another one.
-  const reader = options['keepalived-version'] ?? (options.copy ? unknownVersion : programs)
+  const { path, configId, namespace, root, manager, isDraft } = located.value
+  // The keepalived of this host does not read the file of another one. The runtime applies --keepalived-version.
   const files = options.copy
-    ? await probes.configFiles(path, configId, deadline, reader, 'another host')
-    : await readLocated(located.value, probes, deadline, reader)
+    ? await probes.configFiles(path, configId, deadline, unknownVersion, 'another host')
+    : await readLocated(located.value, probes, deadline)
   if (!files.ok) return { path, reading: files }
   noteUnknownVersion(files.value, manager?.isContainer === true, probes)
   const config = allowForUnknownFiles(readFiles(files.value), options.copy)

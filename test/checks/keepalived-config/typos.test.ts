@@ -77,6 +77,15 @@ test('a copy names the assumed version, unless the call gives one', async () => 
   expect(await check('', '--keepalived-version', '2.2.7')).not.toContain('assumed')
 })
 
+test('with --keepalived-version, only a copy needs the directory of an included pattern', async () => {
+  const config = folder.write('own.conf', `include ${folder.path}/absent/*.conf\n`)
+  const call = ['check_keepalived_config', '--config', config, '--keepalived-version', '2.2.7']
+  const run = async (...words: string[]): Promise<string> =>
+    (await runCheck([...call, ...words], signal, { probes: realProbes, colour: false })).stdout
+  expect(await run('--copy')).toContain('missing includes')
+  expect(await run()).not.toContain('missing includes')
+})
+
 test('the first line names a version that reads the copy differently', async () => {
   expect(await check('advert_int 1 # C:\\')).toMatch(
     /^.* OK - .* for some versions of keepalived, but not for 2\.3\.4:/,

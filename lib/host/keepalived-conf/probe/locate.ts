@@ -138,9 +138,8 @@ export async function readLocated(
   { path, source, configId, programs, isGone }: ConfigLocation,
   probes: Pick<Probes, 'configFiles'>,
   deadline: Deadline,
-  reader: string | readonly string[] | undefined = programs,
 ): Promise<Outcome<ConfigFiles>> {
-  if (!isGone) return probes.configFiles(source, configId, deadline, reader)
+  if (!isGone) return probes.configFiles(source, configId, deadline, programs)
   return failure(
     'denied',
     `cannot read ${quote(path)}: it is in the container of keepalived, which is not running`,
