@@ -75,6 +75,8 @@ function readLine<Draft extends BlockDraft>(
     return
   }
   if (value.take(draft, statement, row) === false) return
+  // A Map keeps the first position of a key, but `taken` must have the order of the lines that count.
+  taken.delete(key)
   taken.set(key, statement)
   if (rules.silent === undefined) return
   // A block without `missing` needs no name, so keepalived ignores all words after its keyword.

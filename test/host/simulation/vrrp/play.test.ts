@@ -70,10 +70,10 @@ describe('times', () => {
       { vacant: { least: 9.61, most: 10.64 } },
     ],
     [
-      'a process has its delay',
+      'a process has the delay of its last line',
       plain.map(
         each =>
-          `vrrp_track_process p { process nginx; terminate_delay 4 } ${each.replace('priority', 'track_process { p } priority')}`,
+          `vrrp_track_process p { process nginx; terminate_delay 1; delay 2; terminate_delay 4 } ${each.replace('priority', 'track_process { p } priority')}`,
       ),
       { ...fails, tracker: { kind: 'process', name: 'p' } },
       { settled: { least: 4.61, most: 4.64 } },
