@@ -266,6 +266,16 @@ describe('details', () => {
   })
 })
 
+test('the summary tells silent targets from those that were not tested', async () => {
+  const other = answers(silent, '192.0.2.11')
+  const summarize = async (...targets: TargetFacts[]) => (await judge(check, { facts: { targets } })).text
+  expect(await summarize(answers(silent), other)).toBe('none of 2 targets answers')
+  const own = { ...answers(good), own: ownVip }
+  expect(await summarize(own, { ...other, firstHop: firstHops.wrongRouter })).toBe(
+    'no target could be tested',
+  )
+})
+
 describe('performance data', () => {
   test('the VIP is on this host: the same labels, without values', async () => {
     const metrics = await metricsFor({ ...answers(good), own: ownVip })

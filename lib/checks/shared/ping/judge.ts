@@ -58,6 +58,7 @@ function applyMinAlive(
 
 /** Summarizes the targets: `2 of 3 targets answer within 0.2 ms, loss at most 0 %`. */
 function describeTargets(targets: readonly TargetFacts[]): string {
+  if (targets.length === 0) return 'no target could be tested'
   const replies = targets.flatMap(({ answer }) =>
     answer.ok && answer.value.received > 0 ? answer.value : [],
   )
