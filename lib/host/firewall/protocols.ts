@@ -20,3 +20,11 @@ const names: Readonly<Record<string, string>> = {
 export function nameProtocol(text: string): string {
   return names[text] ?? text
 }
+
+/** The common names of ports in /etc/services, which a hand-written rule may use. */
+const services = new Map(Object.entries({ ssh: 22, domain: 53, http: 80, https: 443 }))
+
+/** Returns the number of a port, given that number or a common name. NaN for another name. */
+export function parseRulePort(text: string): number {
+  return services.get(text) ?? Number(text)
+}

@@ -1,6 +1,6 @@
 /** Parses the hand-written files and commands for nftables that a host loads at boot. */
 
-import { nameProtocol } from '#firewall/protocols.ts'
+import { nameProtocol, parseRulePort } from '#firewall/protocols.ts'
 import {
   type FirewallAction as Action,
   type Chain,
@@ -96,8 +96,6 @@ const fields: Readonly<Record<string, 'address' | 'source' | 'protocol' | 'in' |
   ...{ iif: 'in', iifname: 'in', oif: 'out', oifname: 'out', state: 'state' },
 }
 
-const services: Readonly<Record<string, number>> = { ssh: 22, domain: 53, http: 80, https: 443 }
-
 /** Matches one expression of an nft rule. `readRule` names the groups. The last group takes all that the parser does not know. */
 const expression =
   / ?(?:(?:(ip6?|tcp|udp|sctp|icmp|icmpv6|meta|ct) )?(daddr|saddr|protocol|nexthdr|l4proto|[io]if(?:name)?|state|dport|sport|type) (!= )?(?!vmap)(\S+)|(?:meta )?mark set (\w+)$|(accept|drop|return|reject)(?: with .*)?$|(jump|goto) (\S+)$|redirect to :(\d+)$|(snat|masquerade)\b.*|counter(?: packets \d+ bytes \d+)?|log(?: prefix "[^"]*")?|(.+?)(?= accept$| drop$|$))/g
@@ -133,7 +131,7 @@ function readCondition(field: string, text: string): Condition {
   if (/[@$]/.test(text) || field === 'type') return unknownCondition
   if (on !== undefined) return { on, values: on === 'protocol' ? values.map(nameProtocol) : values }
   const ranges = values.map((each): ValueRange => {
-    const [from = NaN, to = from] = each.split('-').map(port => services[port] ?? Number(port))
+    const [from = NaN, to = from] = each.split('-').map(parseRulePort)
     return [from, to]
   })
   if (!ranges.flat().every(Number.isInteger)) return unknownCondition

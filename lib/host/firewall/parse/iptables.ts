@@ -1,4 +1,4 @@
-import { nameProtocol } from '../protocols.ts'
+import { nameProtocol, parseRulePort } from '../protocols.ts'
 import {
   always,
   type Chain,
@@ -225,9 +225,10 @@ function readOption(name: string, value = '', second = ''): Condition | undefine
   if ((name === '-s' || name === '-d') && /\/.*[.:]/.test(value)) return unknownCondition
   if (field !== undefined) return { on: field, values: readValues(field, value) }
   const rangeField = rangeFields.get(name)
-  // A hand-written rule may name a port as /etc/services does.
-  if (/^--\S*ports?$/.test(name) && /[a-z]/i.test(value)) return unknownCondition
-  if (rangeField !== undefined) return { on: rangeField, ranges: value.split(',').map(readRange) }
+  const ranges = rangeField !== undefined || name === '--ports' ? value.split(',').map(readRange) : []
+  // A hand-written rule may have the name of an uncommon port.
+  if (ranges.flat().some(Number.isNaN)) return unknownCondition
+  if (rangeField !== undefined) return { on: rangeField, ranges }
   switch (name) {
     case '--comment':
     case '--limit-burst':
@@ -235,10 +236,8 @@ function readOption(name: string, value = '', second = ''): Condition | undefine
     // An ordinary packet is not a fragment.
     case '-f':
       return never
-    case '--ports': {
-      const ranges = value.split(',').map(readRange)
+    case '--ports':
       return { on: 'any', lists: [[{ on: 'port', ranges }], [{ on: 'source port', ranges }]] }
-    }
     case '--tcp-flags': {
       const [among, set] = [readFlags(value), readFlags(second)]
       return set.every(flag => among.includes(flag)) ? { on: 'flags', among, set } : never
@@ -270,7 +269,7 @@ function readFlags(text: string): string[] {
 
 function readRange(text: string): ValueRange {
   const [from = '', to = from] = text.split(':')
-  return [Number(from), to === '' ? 65_535 : Number(to)]
+  return [parseRulePort(from), to === '' ? 65_535 : parseRulePort(to)]
 }
 
 /** Modules of iptables whose options together are one condition. */
