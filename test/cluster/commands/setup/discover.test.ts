@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { withHeader } from '../../../../lib/cluster/commands/objects/publish/header.ts'
 import { ClassicCluster } from '../../../../lib/cluster/commands/setup/classic/cluster.ts'
 import {
   type DefinedObjects,
@@ -162,6 +163,42 @@ test('no service is removed while a director is silent, because it may be the on
   expect(await plan(['127.0.0.3'], defined.services.slice(0, 1))).toContainEqual(
     expect.stringMatching(/^Add to web3: NRPE/),
   )
+})
+
+test.each([
+  [[], ['Remove the file lvs-checks.ini.', 'Remove from web1: Old.']],
+  [
+    ['lvs-checks.cfg'],
+    ['Keep lvs-checks.cfg, because it was changed by hand.', 'Remove the file lvs-checks.ini.'],
+  ],
+  [['lvs-checks.ini'], []],
+  [
+    ['shared.cfg'],
+    [
+      'Keep shared.cfg, because it was changed by hand.',
+      'Remove the file lvs-checks.ini.',
+      'Remove from web1: Old.',
+    ],
+  ],
+])('the plan lists what the run changes if %j are edited', async (edited: string[], expected) => {
+  const { monitoring, defined } = await define('')
+  const generated = await (await discover({ monitoring, defined }, { site: directors })).generate()
+  const wanted = [...generated.publication.files, { path: 'shared.cfg', text: '', isShared: true }]
+  const publication = { ...generated.publication, files: wanted }
+  const files = [...wanted, { path: 'lvs-checks.ini', text: '' }].map(file => ({
+    path: file.path,
+    text: withHeader(file, publication) + (edited.includes(file.path) ? '# mine' : ''),
+  }))
+  const services = [...generated.plan.services, { host: 'web1', name: 'Old' }].map(each => ({
+    ...each,
+    isOurs: true,
+  }))
+  const cluster = await discover(
+    { monitoring, defined: { ...defined, files, services } },
+    { site: directors },
+  )
+  const planner = new ObjectsPlanner({} as SetupSession, cluster, false)
+  expect(planner.plan({ ...generated, publication }).details).toEqual(expected)
 })
 
 test('fails if no director answers', async () => {

@@ -110,8 +110,11 @@ export class ObjectsPlanner {
     const { plan, publication } = generated
     const { files, hosts, services } = this.#cluster.defined
     const plannedPaths = new Set(publication.files.map(({ path }) => path))
+    const isKept = (text: string | undefined): boolean => !this.#replace && isEdited(text)
     // A file whose header names no cluster is shared by all clusters, and stays.
-    const obsolete = files.filter(({ path, text }) => !plannedPaths.has(path) && readHeader(text)?.cluster)
+    const obsolete = files.filter(
+      ({ path, text }) => !plannedPaths.has(path) && readHeader(text)?.cluster && !isKept(text),
+    )
     const installedServices: ServiceName[] = this.#listInstalledServices(generated)
     // A host that `exists` is defined by the user. `clusterHost` carries the services that belong to no real host.
     const generatedHosts = new Set([plan.clusterHost, ...namesOf(plan.hosts.filter(({ exists }) => !exists))])
@@ -130,17 +133,18 @@ export class ObjectsPlanner {
       const installed: string | undefined = this.#findInstalled(file)
       if (installed === withHeader(file, publication)) return []
       if (installed === undefined) return `Add the file ${file.path}.`
-      if (isEdited(installed) && !this.#replace) return `Keep ${file.path}, because it was changed by hand.`
+      if (isKept(installed)) return `Keep ${file.path}, because it was changed by hand.`
       // Show the changed lines only if no line about services explains them, and never for a shared file or for secrets.
       if (serviceLines.length > 0 || file.isShared || file.path.endsWith(secretsExtension))
         return `Change ${file.path}.`
       return [`Change ${file.path}:`, ...listChangedLines(installed, file.text).map(line => `  ${line}`)]
     })
-    const keepsEditedFile: boolean =
-      !this.#replace && files.some(({ path, text }) => plannedPaths.has(path) && isEdited(text))
-    // If an edited file stays, the services may not change as planned. The plan then lists neither them nor the removed files.
-    if (fileLines.length === 0 || keepsEditedFile) return fileLines
-    return [...fileLines, ...obsolete.map(({ path }) => `Remove the file ${path}.`), ...serviceLines]
+    const lines: string[] = [...fileLines, ...obsolete.map(({ path }) => `Remove the file ${path}.`)]
+    // The services do not change if their file stays as it is.
+    const objects = publication.files.find(file => !file.isShared && !file.path.endsWith(secretsExtension))
+    return lines.length === 0 || isKept(objects && this.#findInstalled(objects))
+      ? lines
+      : [...lines, ...serviceLines]
   }
 
   /** Generates the files again, because the steps before may have surveyed or given up hosts. Then it writes and reloads them. */
