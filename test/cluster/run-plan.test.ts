@@ -96,6 +96,23 @@ describe('the agent of a director', () => {
   })
 })
 
+test.each([
+  ['ssh', 255, 'nagios@192.0.2.1: Permission denied (publickey).', 1],
+  ['ssh', 3, 'LVS CLUSTER UNKNOWN - unknown option --since', 2],
+  ['nrpe', 3, "NRPE: Command 'lvs_history' not defined", 2],
+] as const)(
+  'a run for the page only asks again if the log may be the cause: %s, %i',
+  async (transport, exitCode, stderr, expected) => {
+    const command = vi.fn(async () =>
+      success({ exitCode, signal: undefined, stdout: '', stderr, cut: false }),
+    )
+    const context = { ...makeAsking({ command }), site: { ...emptySite, transport }, isForPage: true }
+    const agent = { name: 'lvs1', address: '192.0.2.1', kind: 'director', calls: [] } as const
+    await askAgent({ ...agent, isSilent: Promise.resolve(false) }, context)
+    expect(command).toHaveBeenCalledTimes(expected)
+  },
+)
+
 describe('two directors that both report a VIP', () => {
   const held = [vips[4]]
   test.each([

@@ -114,7 +114,10 @@ export async function askAgent(agent: Agent, context: AgentContext): Promise<Rep
       ...extraCalls.flatMap(call => (call ? ['--with', quoteWords(call)] : [])),
     ],
   }
-  const read = (output: string) => {
+  // 255 is a failure of ssh itself. A second refused login would only add to the penalty of sshd.
+  let hasSshFailed = false
+  const read = (output: string, exitCode: number | undefined) => {
+    hasSshFailed = exitCode === 255
     const answer = readAnswer(output)
     return answer && { ...answer, more: splitAnswers(output) }
   }
@@ -126,7 +129,8 @@ export async function askAgent(agent: Agent, context: AgentContext): Promise<Rep
   // The HTML page (`isForPage`) adds the log without --since. `malformed` is any output but a response, as when NRPE lacks the
   // command for the log. Ask again without the log: the page still needs the other results.
   if (!run.ok && run.kind === 'malformed' && since !== undefined && options.since === undefined)
-    if (secondsLeft(deadline) > connectSeconds) return askAgent(agent, { ...context, isForPage: false })
+    if (!hasSshFailed && secondsLeft(deadline) > connectSeconds)
+      return askAgent(agent, { ...context, isForPage: false })
   if (!run.ok) return toSilentReply(host, run, context)
   const { problem, began, ended, reports, view, more } = run.value
   if (problem !== undefined || reports.length === 0) {
