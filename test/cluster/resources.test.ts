@@ -287,6 +287,15 @@ SYN-SENT 0 1 192.0.2.2:4000 192.0.2.21:80
     expect([line, ...rest].join()).not.toContain('more fault')
   })
 
+  test('affect the clients if they get lost to a backend that only a real server knows', () => {
+    const own = [
+      { sent: 150, lost: 60, server: '192.0.2.99' },
+      { sent: 150, lost: 0 },
+    ]
+    const { state, line } = ask(lookWith({ r1: resend(200, 40, { pings: own }) }), '--about', 'clients')
+    expect([state, line]).toEqual(['WARNING', expect.stringContaining('192.0.2.99 loses packets')])
+  })
+
   test.each<[string, Snapshot, RegExp]>([
     ['a director', lookWith({ d1: lossy }), /clients may wait .* d1 loses packets: it has resent 10 %/],
     ['a standby', lookWith({ d2: lossy }), /succeed via d1\. d2 loses packets/],

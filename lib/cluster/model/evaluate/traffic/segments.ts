@@ -136,7 +136,7 @@ function findLoss(
       .filter(server => splitAddress(server.address).host === address)
     const name: string = own[0]?.name ?? parts.index.nameOf(address)
     const text: string = `${name} loses packets: it has not answered ${ofPings} of ${host}`
-    const isIdle: boolean = own.every(({ inUse }) => inUse === 'no')
+    const isIdle: boolean = own.length > 0 && own.every(({ inUse }) => inUse === 'no')
     return { host: name, impact, place: 'server', text, numbers, isIdle }
   }
   const isLink: boolean = lossy.length > 0 && lossy.length === pings.length
