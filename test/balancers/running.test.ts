@@ -1,9 +1,10 @@
 /** A director on which a proxy runs, or cannot run. Its files and answers are given. */
 
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { parseHaproxyConfig } from '../../lib/balancers/haproxy/config.ts'
 import { reader } from '../../lib/balancers/haproxy/reader.ts'
 import { readErrors } from '../../lib/balancers/nginx/logs/errors.ts'
+import { reader as nginxReader } from '../../lib/balancers/nginx/reader.ts'
 import type { Pool, Server } from '../../lib/balancers/pools/tree.ts'
 import { findAbsentVips } from '../../lib/balancers/proxy/absent-vips.ts'
 import { examineCertificates } from '../../lib/balancers/proxy/certificates.ts'
@@ -11,6 +12,7 @@ import { testChange } from '../../lib/balancers/proxy/change.ts'
 import type { RunningProxy } from '../../lib/balancers/proxy/proxy.ts'
 import { joinRoles } from '../../lib/balancers/proxy/roles.ts'
 import { findProxies } from '../../lib/balancers/proxy/running.ts'
+import { readServedTraffic } from '../../lib/balancers/proxy/served.ts'
 import { hasOtherRole } from '../../lib/checks/shared/drift/facts.ts'
 import { failure, success } from '../../lib/host/probes/outcome.ts'
 import type { Probes } from '../../lib/host/probes/probes.ts'
@@ -61,19 +63,33 @@ test.each([
   expect(found.map(({ program, vips }) => `${program} ${vips}`)).toEqual(expected)
 })
 
+const stat = (pid: number, parent: number): string => `${pid} (openresty) S ${parent} ${'1 '.repeat(48)}\n`
+const openresty: Probes = probesWith({
+  '/proc/uptime': '100.00 100.00\n',
+  '/proc/10/stat': stat(10, 1),
+  '/proc/11/stat': stat(11, 10),
+  '/proc/10/status': 'Uid:\t0\t0\t0\t0\n',
+  '/proc/10/cmdline': 'nginx: master process /usr/bin/openresty -c /etc/web.conf\0',
+  '/etc/openresty': '',
+  '/etc/web.conf': 'http { server { location / { proxy_pass http://192.0.2.21; } } }',
+})
+
 test('an nginx under another name has its pools', async () => {
-  const stat = (pid: number, parent: number): string => `${pid} (openresty) S ${parent} ${'1 '.repeat(48)}\n`
-  const probes: Probes = probesWith({
-    '/proc/uptime': '100.00 100.00\n',
-    '/proc/10/stat': stat(10, 1),
-    '/proc/11/stat': stat(11, 10),
-    '/proc/10/status': 'Uid:\t0\t0\t0\t0\n',
-    '/proc/10/cmdline': 'nginx: master process /usr/bin/openresty -c /etc/web.conf\0',
-    '/etc/web.conf': 'http { server { location / { proxy_pass http://192.0.2.21; } } }',
-  })
-  expect(await within(30, deadline => findProxies(probes, deadline))).toMatchObject([
+  expect(await within(30, deadline => findProxies(openresty, deadline))).toMatchObject([
     { name: 'nginx', alias: 'openresty', config: { value: { pools: [{ name: '192.0.2.21' }] } } },
   ])
+})
+
+test('each failure behind the proxy of a real server is an error status, also in the history', async () => {
+  const fail = (kind: 'no connection' | 'status') => {
+    const buckets = [{ age: 0, seconds: 60, requests: 9, failed: 9, failure: { kind, code: 502 } }]
+    return [{ keys: ['80'], traffic: [{ source: 'log' as const, buckets, past: buckets }] }]
+  }
+  using _ = vi.spyOn(nginxReader, 'readTraffic').mockResolvedValue(fail('no connection'))
+  const ports = [{ key: '80', address: undefined, port: 80 }]
+  expect(await within(30, deadline => readServedTraffic(ports, () => {}, openresty, deadline))).toEqual(
+    fail('status'),
+  )
 })
 
 const running = { name: 'HAProxy', process: 'haproxy', reader, words: [], paths: [haproxyFile], loaded: 0 }

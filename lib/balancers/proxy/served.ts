@@ -3,7 +3,7 @@
 import { type Probes, restrictProbes } from '@lvs/host/probes'
 import type { Deadline } from '@lvs/plugin'
 import { type NoteSource, reportSource } from '#pools/source.ts'
-import type { Traffic } from '#traffic/traffic.ts'
+import type { TimeBucket, Traffic } from '#traffic/traffic.ts'
 import { findProxyListeners, type PortsTraffic, type ProxyListener } from './proxy.ts'
 import { findProxies } from './running.ts'
 
@@ -63,8 +63,7 @@ async function mayHaveProxy(probes: Probes): Promise<boolean> {
  * Whatever has failed behind the proxy, clients see the real server respond with this status.
  */
 function asStatusFailures(traffic: Traffic): Traffic {
-  const buckets = traffic.buckets.map(bucket =>
-    bucket.failure ? { ...bucket, failure: { ...bucket.failure, kind: 'status' as const } } : bucket,
-  )
-  return { ...traffic, buckets }
+  const convert = (bucket: TimeBucket): TimeBucket =>
+    bucket.failure ? { ...bucket, failure: { ...bucket.failure, kind: 'status' as const } } : bucket
+  return { ...traffic, buckets: traffic.buckets.map(convert), past: traffic.past?.map(convert) }
 }
