@@ -42,6 +42,8 @@ export interface Context {
   readonly progress?: Progress | undefined
   /** True if the run also reads the logs of the directors and predicts each single failure, for the HTML page. */
   readonly isForPage?: boolean | undefined
+  /** The name of --call in messages. The site file may have set it. */
+  readonly callSetting?: string
   /** On an agent: receives the output that each check would print by itself. */
   readonly onResult?: (words: readonly string[], result: Result) => void
   /** On an agent: receives the host name and all check results, as soon as the checks have ended. */
@@ -100,7 +102,12 @@ export async function runCheck(
 ): Promise<CheckRun> {
   const { checks, probes, deadline } = context
   const check = Object.hasOwn(checks, name) ? await checks[name]?.() : undefined
-  if (check === undefined) return notChecked('check_lvs_cluster', '', `--call: unknown check ${quote(name)}`)
+  if (check === undefined)
+    return notChecked(
+      'check_lvs_cluster',
+      '',
+      `${context.callSetting ?? '--call'}: unknown check ${quote(name)}`,
+    )
   const call = await loadCall(check, words, probes)
   // The words have asked for the help or the version, or are invalid.
   if ('exitCode' in call) return notChecked(name, '', `${name}: ${call.reason ?? 'this call checks nothing'}`)

@@ -31,7 +31,7 @@ export async function readFiles(
   const directors = await Promise.all(
     nameDirectors(named).map(director => readFor(version, director, context)),
   )
-  refuseUnknownTrackers(directors, options)
+  refuseUnknownTrackers(directors, options, site)
   const layout = describeCluster(makeClusterPlan(directors, site), directors, site)
   const reports = await Promise.all(directors.map(director => checkFile(director, version, context)))
   const now = context.deadline.today()

@@ -17,6 +17,7 @@ import { describeFailure } from '#wire/summarize.ts'
 export function findPlannedHosts(
   { planned, downtimes = [] }: Pick<ClusterOptions, 'planned' | 'downtimes'>,
   { layout, views, websites: asked }: Pick<Snapshot, 'layout' | 'views' | 'websites'>,
+  setting: string = '--planned',
 ): Pick<Snapshot, 'planned' | 'problem'> {
   if (planned.length + downtimes.length === 0) return {}
   const own = [...layout.directors, ...layout.realServers]
@@ -54,7 +55,7 @@ export function findPlannedHosts(
   if (unknown === undefined) return { planned: uniq([...planned, ...downtimes].flatMap(findAll)) }
   const known: string[] = [...namesOf(hosts), ...websites]
   const advice = advise(unknown, known, 'lvs-checks status shows their names')
-  return { problem: describeFailure(`--planned: unknown host ${quote(unknown)}, ${advice}`) }
+  return { problem: describeFailure(`${setting}: unknown host ${quote(unknown)}, ${advice}`) }
 }
 
 /** Returns the backends that the agents have reported: each name once, with its addresses both with and without ports. */

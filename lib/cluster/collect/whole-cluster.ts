@@ -10,7 +10,7 @@ import { remaining } from '@lvs/plugin'
 import { isStarved } from '@lvs/plugin/runner'
 import { type Context, secondsLeft, type UntimedSnapshot } from '#agent/run-check.ts'
 import { readCluster } from '#load/file/read-cluster.ts'
-import { listStates } from '#load/file/site-options.ts'
+import { listStates, nameOption } from '#load/file/site-options.ts'
 import { nameCluster } from '#load/options/command-line.ts'
 import type { ClusterOptions } from '#load/options/options.ts'
 import type { ClusterPlan } from '#load/plan/cluster-plan.ts'
@@ -74,7 +74,8 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
     const done = new Map<string, Promise<unknown>>()
     const once: AgentContext['once'] = (key, work) =>
       done.getOrInsertComputed(JSON.stringify(key), work) as ReturnType<typeof work>
-    const agentContext = { ...context, probes, site, options, survey, once }
+    const callSetting: string = nameOption('call', options, site)
+    const agentContext = { ...context, probes, site, options, survey, once, callSetting }
     // With --configuration no check follows, so a busy director may use most of the time.
     if (options.configuration) await survey.finish(0.8 * remaining(deadline))
     const { plan, gathered: ofChecks } = await runRounds(survey, agentContext)
@@ -95,7 +96,7 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
     const directors = nameDirectors(sources)
     const found: AskedCluster = { directors, plan, asking: agentContext }
     const { reports: comparisons, collectionErrors } = await checkConfiguration(found, silentPeers)
-    refuseUnknownTrackers(directors, given)
+    refuseUnknownTrackers(directors, given, site)
     const leaderScripts = [...site['leader-scripts'], ...options['leader-script']]
     const failoverStates = [...listStates(site, 'check_lvs_failover')]
     const traffic = placeTrafficSettings(site, gathered)
@@ -121,7 +122,7 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
       isStarved: isStarved(deadline) || undefined,
       isLate: secondsLeft(deadline) < predictionSeconds || undefined,
       ...(notes.length > 0 && { notes }),
-      ...findPlannedHosts(options, gathered),
+      ...findPlannedHosts(options, gathered, nameOption('planned', options, site)),
     })
     return { snapshot, found, compared: comparisons.length }
   } catch (error) {

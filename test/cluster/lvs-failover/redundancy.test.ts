@@ -127,6 +127,16 @@ test('a preference that no director tracks is reported like another mistake in t
   )
 })
 
+test.each(['planned', 'call'])(
+  'a wrong %s in the options of the site file is reported with this file',
+  async name => {
+    const { mail } = await askAbout(pair(sound), {
+      site: `options: { check_lvs_cluster: { ${name}: other } }`,
+    })
+    expect(mail).toContain(`.yaml: options: check_lvs_cluster: ${name}: unknown`)
+  },
+)
+
 describe('a fault does not hide an independent failover risk', () => {
   const other = (priority: number): string =>
     script('chk_mail') +

@@ -5,7 +5,12 @@ import { dropSwitchedOff, writeOption } from '@lvs/objects/plan'
 import type { Site } from '@lvs/objects/site'
 import type { State } from '@lvs/plugin'
 import { commonOptions, defaultsOf, type Parsed, parseOptions } from '@lvs/plugin/runner'
-import { type CollectionOption, clusterOptions, collectionOptions } from '../options/options.ts'
+import {
+  type ClusterOptions,
+  type CollectionOption,
+  clusterOptions,
+  collectionOptions,
+} from '../options/options.ts'
 
 const table = { ...commonOptions, ...clusterOptions }
 
@@ -40,6 +45,15 @@ export function addSiteOptions<Given extends object>(given: Given, site: Site): 
     parsed.ok && isDeepStrictEqual(own[name], defaults[name]) ? [[name, parsed.values[name]]] : [],
   )
   return { ...given, ...Object.fromEntries(missing) }
+}
+
+/** Names an option in a message about its value: as a setting if the site file has this value, otherwise as `--NAME`. */
+export function nameOption(name: CollectionOption, options: ClusterOptions, site: Site): string {
+  const isOfSite: boolean = parseCollectionOptions(site).some(
+    ({ name: own, parsed }) =>
+      own === name && parsed.ok && isDeepStrictEqual(parsed.values[name], options[name]),
+  )
+  return isOfSite ? `${options.site}: options: check_lvs_cluster: ${name}` : `--${name}`
 }
 
 /** Notes about the options that addSiteOptions() skips. */

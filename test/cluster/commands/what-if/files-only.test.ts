@@ -248,6 +248,14 @@ describe('what-if --files-only', () => {
     })
   })
 
+  test.each(['preference', 'leader-script'])('names the site file that has a wrong %s', async name => {
+    const files = { ...healthy, 'shop.yaml': `options: { check_lvs_cluster: { ${name}: check } }` }
+    const ask = async (...words: string[]) =>
+      (await fromFiles(files, '--site', '@shop.yaml', ...words)).stdout
+    expect(await ask()).toContain(`shop.yaml: options: check_lvs_cluster: ${name}: no director tracks`)
+    expect(await ask(`--${name}`, 'other')).toContain(`--${name}: no director tracks`)
+  })
+
   test('says how to name a cluster', async () => {
     expect((await whatIf({}, [])).stdout).toMatch(
       /^cannot tell: no cluster is given\nfix it: .*what-if lvs1 lvs2/,
