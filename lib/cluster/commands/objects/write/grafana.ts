@@ -182,7 +182,7 @@ function listOverview({ oldest }: MetricsTiming): Panel[] {
         description: 'The states of Clients and Redundancy. No check ran during a gap.',
         size: [15, 5],
       },
-      { Clients: `max(${selectVerdict('clients')})`, Reserve: `max(${selectVerdict('redundancy')})` },
+      { Clients: `max(${selectVerdict('clients')})`, Redundancy: `max(${selectVerdict('redundancy')})` },
       verdicts,
     ),
   ]

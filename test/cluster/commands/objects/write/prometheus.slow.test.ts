@@ -220,7 +220,7 @@ need('prometheus', 'exporter')('a Prometheus that scrapes node_exporter', () => 
   })
 
   test('its history is not green while the pager promises nothing', async () => {
-    const reserve = listQueries('outage').find(({ legendFormat }) => legendFormat === 'Reserve')
+    const reserve = listQueries('outage').find(({ legendFormat }) => legendFormat === 'Redundancy')
     expect((await query(reserve?.expr ?? ''))[0]?.value[1]).toBe('-1')
   })
 

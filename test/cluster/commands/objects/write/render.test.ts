@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { validatePlan } from '../../../../../lib/cluster/commands/objects/validate-plan.ts'
+import { renderGrafanaFiles } from '../../../../../lib/cluster/commands/objects/write/grafana.ts'
 import { renderFiles } from '../../../../../lib/cluster/commands/objects/write/render.ts'
 import { checks, pair, planOf, siteOf, sourceOf } from '../../../../support/plan.ts'
 
@@ -92,4 +93,9 @@ test('no template of the user turns flap detection on', () => {
       .get('lvs-lvs.conf')
       ?.match(/"generic-\w+"[^}]*enable_flapping = false/g),
   ).toHaveLength(2)
+})
+
+test('the dashboard says Redundancy, like the services', () => {
+  const [file] = renderGrafanaFiles(siteOf(''))
+  expect(file?.text.match(/(?<="legendFormat": ")Re(?:serve|dundancy)/g)).toEqual(['Redundancy'])
 })
