@@ -103,6 +103,11 @@ describe('each recording', () => {
   })
 })
 
+test('the step for a lost firewall mark fits into a line, although it has a choice of VIPs', () => {
+  const lines: string[] = print('', recorded('mark-rule-flushed')).mails.flatMap(mail => mail.slice(0, -1))
+  expect(lines.filter(({ length }) => length > 260)).toEqual([])
+})
+
 test('-v and JSON keep what a mail and status omit', () => {
   const snapshot: Snapshot = recorded('no-master')
   const askClients = (...words: string[]): string => ask(snapshot, '--about', 'clients', ...words).mail

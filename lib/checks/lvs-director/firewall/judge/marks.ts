@@ -167,7 +167,7 @@ function adviseMarks(
       'Load the saved rules again, or add a rule that sets the mark for the VIP and the port of the service',
     )
   const hasChoice: boolean = rules.some(({ free }) => free.length > 1)
-  const text = `Load the saved rules again if they were lost. Otherwise set the mark, and do the same for each other port that it stands for${hasChoice ? '. If the service uses only one of these VIPs, name only that one' : ''}`
+  const text = `Load the saved rules again if they were lost. Otherwise set the mark for each port of the service${hasChoice ? '. Omit the VIPs that it does not use' : ''}`
   return keepFilterRule(fix(text, joinCommands(rules.map(({ command }) => command))))
 }
 
