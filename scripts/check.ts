@@ -4,7 +4,7 @@ import { readOptions } from './options.ts'
 /** `npm run check` runs the checks that need neither root nor packages, quick ones first. `--static` omits the tests. */
 const steps: readonly (readonly [what: string, ...command: string[]])[] = [
   ['format and lint', 'biome', 'ci', '--colors=off', '.'],
-  ['types', 'tsc', '--noEmit'],
+  ['types', 'tsc', '--noEmit', '--checkers', '2'],
   ['generated files are current', process.execPath, 'scripts/generate.ts', '--check'],
   ['npm test', process.execPath, 'scripts/test.ts', 'plain'],
 ]

@@ -58,7 +58,7 @@ export const stages: readonly (readonly GateStep[])[] = [
   [
     {
       name: 'lab',
-      about: 'seven of 21 faults in a cluster with IPVS, chosen by LAB_SEED',
+      about: 'three of 21 faults in a cluster with IPVS, chosen by LAB_SEED',
       script: 'echo "LAB_SEED=$LAB_SEED"\nnpm run test:lab',
       needs: ['prepare', 'build'],
     },
@@ -79,8 +79,7 @@ export const stages: readonly (readonly GateStep[])[] = [
   [
     {
       name: 'system',
-      about:
-        'the sweeps, hosts and daemons, the short night, and a short path through the guide and the packages',
+      about: 'the sweeps with all recordings, and hosts with real daemons',
       script: 'npm run test:system',
       needs: ['prepare', 'build'],
     },
@@ -94,9 +93,8 @@ export const stages: readonly (readonly GateStep[])[] = [
   [
     {
       name: 'slow',
-      about:
-        'the other faults of the lab, the whole night, the whole guide, all packages, and the long sweeps',
-      script: 'npm run test:prepare -- slow\nnpm run test:slow',
+      about: 'more faults, chosen by LAB_SEED, the night, the guide, all packages, and the long sweeps',
+      script: 'npm run test:prepare -- slow\necho "LAB_SEED=$LAB_SEED"\nnpm run test:slow',
       needs: ['prepare', 'build'],
       isSlow: true,
     },

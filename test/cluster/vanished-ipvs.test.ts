@@ -1,4 +1,4 @@
-/** Clients of IPVS that vanish. test/integration/traffic-replay/vanished.test.ts has the proxies and the notifications. */
+/** Clients of IPVS that vanish. test/integration/traffic-replay/vanished.slow.test.ts has the proxies and the notifications. */
 import { expect, test } from 'vitest'
 import type { HostView } from '../../lib/cluster/wire/answer.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'

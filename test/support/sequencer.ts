@@ -4,8 +4,19 @@ import { BaseSequencer } from 'vitest/node'
 /** Files that take longest. They come first, so that no worker waits for one of them at the end. */
 const longest: readonly string[] = [
   ...[
+    'integration/traffic-replay/real/hour',
+    'integration/night/night',
+    'integration/owners/owners',
+    'releases/running-upgrade',
+    'integration/satellites/failover',
+    'docs/guide',
+    'docs/setup',
+    'docs/classic',
+    'docs/guide-ipvs',
+    'releases/setup-upgrade',
+  ].map(name => `/test/${name}.slow.test.ts`),
+  ...[
     // These mostly wait.
-    'integration/binary/build',
     'host/network/arp/arp',
     'integration/binary/vip-ping',
     'oracle/predictions/predictions',
@@ -16,9 +27,9 @@ const longest: readonly string[] = [
     'security/hostile/sudo',
     // These compute more.
     'integration/keepalived/harmless',
-    'integration/packages/deb',
     'security/hostile/limits',
     'security/secrets/markers/cluster',
+    'integration/binary/build',
     // Otherwise these files would come last, and the processors would be idle at the end.
     'oracle/oracle',
     'checks/keepalived-config/secrets',
@@ -31,12 +42,12 @@ const longest: readonly string[] = [
     'cluster/boot/random-boot',
     'oracle/rulesets/rulesets',
   ].map(name => `/test/${name}.system.test.ts`),
-  // These files of `npm test` are small, so Vitest would start them last.
+  // These files without a tier are small, so Vitest would start them last.
   ...[
     'cluster/laws/laws',
-    'balancers/traffic/judge',
+    'cluster/first-lines',
+    'scenarios/random-changes/replay',
     'cluster/one-model',
-    'host/keepalived/health/health-check',
     'host/requests/hang-up',
     'cluster/commands/objects/wording',
     'integration/binary/each-check',

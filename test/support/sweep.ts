@@ -23,7 +23,8 @@ export function byTier<Value>(system: Value, slow: Value): Value {
 }
 
 /**
- * With LAB_SEED, returns at most `count` of the live scenarios, and other ones for the next seed. Without it, returns all.
+ * With LAB_SEED, returns at most `count` cases, and other ones for the next seed. Without it, returns all.
+ * It is for cases that take minutes, such as live scenarios.
  * The gate counts its commits for that seed.
  */
 export function takeTurn<Case>(cases: readonly Case[], count: number): Case[] {

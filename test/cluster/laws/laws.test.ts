@@ -40,7 +40,8 @@ test.each(laws.map(law => [law.title, law] as const))('law %s', (_, law) => {
   const violations: string = describeViolations(own)
   if (violations !== '') expect.fail(violations)
   expect(own.length, 'trials').toBeGreaterThan(0)
-  if (RECORDING !== undefined) return
+  // A part of the recordings may lack a kind of trial.
+  if (RECORDING !== undefined || (!isSample && process.env.LAB_SEED !== undefined)) return
   for (const [kind, [inSample, inAll]] of Object.entries(law.minTrials)) {
     const { length } = own.filter(each => each.kind.startsWith(kind))
     expect.soft(length, `trials of "${kind}"`).toBeGreaterThanOrEqual(isSample ? inSample : inAll)

@@ -7,6 +7,7 @@ import { setUpMonitoring } from '../../lab/topologies/shape/monitoring.ts'
 import { loadShape } from '../../lab/topologies/shape/shape.ts'
 import { startHealthy } from '../../lab/topologies/shape/topology.ts'
 import { need } from '../../support/need.ts'
+import { takeTurn } from '../../support/sweep.ts'
 
 const stop: string = 'kill $(cat /run/keepalived.pid); while [ -e /run/keepalived.pid ]; do sleep 0.2; done\n'
 const waitForVip: string = 'until ip address show eth0 | grep -q 192.0.2.10/; do sleep 0.2; done; sleep 5'
@@ -34,7 +35,7 @@ const cases = [
 ] as const
 
 need('lab', 'binaries')('a real failover is evidence', () => {
-  test.each(cases)(
+  test.each(takeTurn(cases, 1))(
     '$shape',
     { timeout: 1_800_000 },
     async ({ shape, question, other, leave, comeBack, change, section }) => {

@@ -3,13 +3,17 @@ import { existsSync, writeFileSync } from 'node:fs'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { lvsNeeds } from '../../docs/lvs-cluster.ts'
 import { need } from '../../support/need.ts'
+import { takeTurn } from '../../support/sweep.ts'
 import { until } from '../../support/until.ts'
 import { Cluster, log } from './cluster.ts'
 import { interval } from './config.ts'
 import { type Expected, type Row, rows } from './rows.ts'
 
 const { OWNERS_ROWS: chosen, OWNERS_KEEP: keepFile } = process.env
-const played: Row[] = rows.filter(({ name }) => chosen?.split(',').includes(name) ?? true)
+const played: Row[] = takeTurn(
+  rows.filter(({ name }) => chosen?.split(',').includes(name) ?? true),
+  4,
+)
 
 /** The rows whose events must have happened before this one, in their order. */
 function listPredecessors(row: Row | undefined): Row[] {

@@ -1,6 +1,7 @@
 /** Runs laws over the recordings, and reports their violations. */
 
 import { openSnapshot } from '../../../lab/runner/snapshot-files.ts'
+import { takeTurn } from '../../../support/sweep.ts'
 import { Dice } from './dice.ts'
 import { Output } from './output.ts'
 import { loadRecordings, type Recording } from './recordings.ts'
@@ -55,7 +56,8 @@ export async function tryLaws(
   { seed, isSample, prefix = '' }: Selection,
 ): Promise<Result[]> {
   const recordings: Recording[] = loadRecordings()
-  const selected: Recording[] = recordings.filter(({ name }) => name.startsWith(prefix))
+  const named: Recording[] = recordings.filter(({ name }) => name.startsWith(prefix))
+  const selected: Recording[] = isSample ? named : takeTurn(named, 100)
   const results: Result[] = []
   const sample = new Set(isSample ? chooseRecordings(selected, laws, seed) : selected)
   const missing: string[] = laws
