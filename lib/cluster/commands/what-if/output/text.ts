@@ -64,7 +64,7 @@ function renderSingleFailures(
   const isSafe = findVerdict(predictions) === 'OK'
   const headline = label(
     'OK',
-    `${services.length === 0 ? 'the VIPs have a director' : 'clients are served'} after each of ${count(predictions.length, 'single failure')}`,
+    `${services.length === 0 ? 'the VIPs have a director' : 'clients are served'} after ${predictions.length === 1 ? 'the only single failure' : `each of ${count(predictions.length, 'single failure')}`}`,
     style,
   )
   return [
