@@ -169,7 +169,6 @@ export default defineConfig({
           name,
           include,
           exclude: measured,
-          maxWorkers: 3,
           server: { deps: { external: [product] } },
           sequence: { groupOrder: 2 },
         },
