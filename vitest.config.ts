@@ -27,7 +27,7 @@ const notPlain = [...system, ...lab, ...slow]
 const noResolver = ['test/support/no-resolver.ts']
 
 /** These tests depend on durations in guests. Other tests at the same time would distort them. */
-const measured = ['test/scenarios/lvs/live.*.test.ts', 'test/integration/classic-week/*.test.ts']
+const measured = ['test/scenarios/lvs/live.*.test.ts', 'test/integration/{classic-week,owners}/*.test.ts']
 
 /** A file with these words depends on the state of its process, or changes it: timers, handles, signals or the collector. */
 const stateful =
@@ -169,6 +169,7 @@ export default defineConfig({
           name,
           include,
           exclude: measured,
+          maxWorkers: 3,
           server: { deps: { external: [product] } },
           sequence: { groupOrder: 2 },
         },

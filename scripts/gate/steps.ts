@@ -87,7 +87,7 @@ export const stages: readonly (readonly GateStep[])[] = [
       name: 'fuzz',
       about: 'the fuzzer, always with the same cases',
       // It measures CPU time. With its full share, it would take one processor away from the daemons of the system tests.
-      script: `${shareProcessors(7)}\nnpm run fuzz -- --cases 15 --seed 1`,
+      script: `${shareProcessors(7)}\nnpm run fuzz -- --cases 5 --seed 1`,
     },
   ],
   [
@@ -109,7 +109,7 @@ export const stages: readonly (readonly GateStep[])[] = [
     },
     {
       name: 'fuzz-long',
-      about: 'the fuzzer, with four times as many cases',
+      about: 'the fuzzer, with twelve times as many cases',
       script: `${shareProcessors(7)}\nnpm run fuzz -- --cases 60 --seed 1`,
       isSlow: true,
     },

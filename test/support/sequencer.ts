@@ -6,7 +6,6 @@ const longest: readonly string[] = [
   ...[
     'integration/traffic-replay/real/hour',
     'integration/night/night',
-    'integration/owners/owners',
     'releases/running-upgrade',
     'integration/satellites/failover',
     'docs/guide',
@@ -39,7 +38,6 @@ const longest: readonly string[] = [
     'integration/keepalived/answers',
     'integration/keepalived/split-brain',
     'oracle/versions/recorder',
-    'cluster/boot/random-boot',
     'oracle/rulesets/rulesets',
   ].map(name => `/test/${name}.system.test.ts`),
   // These files without a tier are small, so Vitest would start them last.
