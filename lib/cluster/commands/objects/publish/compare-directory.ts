@@ -1,6 +1,6 @@
 /** Compares the output directory with the generated files, to find what must be written, removed or refused. */
 
-import { extname, join, relative } from 'node:path'
+import { basename, extname, join, relative } from 'node:path'
 import { readFile } from '@lvs/host/files'
 import { fix } from '@lvs/host/findings'
 import { quotePath, UserError } from '@lvs/objects/site'
@@ -65,8 +65,15 @@ export function compareOutputDirectory(
       refused.push(error)
     }
   }
-  const { renamed, ...others } = findObsolete(publication, settings, directory)
-  return { changes, unchanged, kept, refused: [...refused, ...renamed], ...others }
+  const { renamed, removals: obsolete, ...others } = findObsolete(publication, settings, directory)
+  const keptTexts: string[] = kept.map(path => readText(join(directory, path)))
+  const removals = obsolete.filter(({ path }) => !isUsedSecretsFile(path, keptTexts))
+  return { changes, unchanged, kept, removals, refused: [...refused, ...renamed], ...others }
+}
+
+/** True if the text of an edited file, which stays, names this file of secrets. Its services would be UNKNOWN without it. */
+export function isUsedSecretsFile(path: string, keptTexts: readonly string[]): boolean {
+  return path.endsWith(secretsExtension) && keptTexts.some(text => text.includes(basename(path)))
 }
 
 /**

@@ -15,6 +15,7 @@ import { agentServices, type PlanService } from '@lvs/objects/plan'
 import { UserError } from '@lvs/objects/site'
 import { joinWords, quoteWords } from '@lvs/plugin/text'
 import { type GeneratedFile, secretsExtension } from '../../objects/files.ts'
+import { isUsedSecretsFile } from '../../objects/publish/compare-directory.ts'
 import { readHeader, withHeader } from '../../objects/publish/header.ts'
 import { callAsRoot } from '../internal-calls.ts'
 import { reloadIfChanged } from '../objects.ts'
@@ -111,9 +112,16 @@ export class ObjectsPlanner {
     const { files, hosts, services } = this.#cluster.defined
     const plannedPaths = new Set(publication.files.map(({ path }) => path))
     const isKept = (text: string | undefined): boolean => !this.#replace && isEdited(text)
+    const keptTexts: string[] = files.flatMap(({ path, text }) =>
+      plannedPaths.has(path) && isKept(text) ? text : [],
+    )
     // A file whose header names no cluster is shared by all clusters, and stays.
     const obsolete = files.filter(
-      ({ path, text }) => !plannedPaths.has(path) && readHeader(text)?.cluster && !isKept(text),
+      ({ path, text }) =>
+        !plannedPaths.has(path) &&
+        readHeader(text)?.cluster &&
+        !isKept(text) &&
+        !isUsedSecretsFile(path, keptTexts),
     )
     const installedServices: ServiceName[] = this.#listInstalledServices(generated)
     // A host that `exists` is defined by the user. `clusterHost` carries the services that belong to no real host.

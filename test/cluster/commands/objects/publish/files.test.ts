@@ -227,6 +227,20 @@ describe('with keepsEdits', () => {
     })
   })
 
+  test('the secrets stay as long as an edited file uses them', async () => {
+    using folder = makeDirectory()
+    await run(
+      publicationOf(folder.path, {
+        'a.cfg': '--extra-opts web@/etc/lvs-web.ini\n',
+        'lvs-web.ini': '[web]\n',
+      }),
+    )
+    appendFileSync(join(folder.path, 'a.cfg'), '# mine\n')
+    const next = publicationOf(folder.path, { 'a.cfg': 'new\n' })
+    expect(await run(next, { keepsEdits: true })).toMatchObject({ kept: ['a.cfg'], removed: [] })
+    expect(await run(next, { keepsEdits: true, replace: true })).toMatchObject({ removed: ['lvs-web.ini'] })
+  })
+
   test('an edit that the new file has too is no edit', async () => {
     using folder = makeDirectory()
     await run(publicationOf(folder.path, { 'a.cfg': 'one\n' }))
