@@ -28,7 +28,7 @@ export interface Scene {
   readonly skipped?: Readonly<Record<string, readonly string[]>>
 }
 
-/** They end the call, or stand for other options. The runtime applies the deadline and the version of keepalived. No world has a database, a proxy, an unread firewall rule, a health check or a monitoring system. All have tests of their own. */
+/** They end the call, or stand for other options. The runtime applies the deadline and the version of keepalived. No world has a database, a proxy, an unread firewall rule, a health check, a copy in its site file or a monitoring system. All have tests of their own. */
 const outside = [
   'help',
   'version',
@@ -41,6 +41,7 @@ const outside = [
   'assume-rule',
   'health-port',
   'service-of',
+  'skip-copy',
 ]
 
 /**
