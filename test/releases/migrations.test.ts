@@ -2,6 +2,7 @@ import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { deflateSync } from 'node:zlib'
 import { expect, test } from 'vitest'
+import { addOccurrences } from '../../lib/cluster/migrate/occurrences.ts'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { judgeFailover } from '../../lib/cluster/report/failover-check.ts'
 import { readBootAnswer } from '../../lib/cluster/wire/boot.ts'
@@ -122,4 +123,11 @@ test('only the migrations and the undo of old setups name a release', () => {
   expect(naming.toSorted()).toEqual(
     ['host-start', 'undo-steps'].map(name => `cluster/commands/ssh/${name}.ts`),
   )
+})
+
+test('the outages in a snapshot of 0.12.0 become occurrences', () => {
+  const snapshot = { ended: 9_000, outages: [{ service: '192.0.2.10:80', seconds: 4 }] }
+  addOccurrences(snapshot)
+  const outage = { kind: 'outage', subject: '192.0.2.10:80', first: 5_000, last: 5_000 }
+  expect(snapshot).toEqual({ ended: 9_000, occurrences: { list: [outage], hasThisRun: true } })
 })

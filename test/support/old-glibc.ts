@@ -57,7 +57,7 @@ export async function downloadOldGlibc(): Promise<void> {
 export function copyWithOldLoader(program: string, copy: string): void {
   const bytes: Buffer = readFileSync(program)
   // The name follows the program headers.
-  const at: number = bytes.subarray(0, 4096).indexOf(`${usualLoader}\0`)
+  const at: number = bytes.subarray(0, 65_536).indexOf(`${usualLoader}\0`)
   if (at < 0) throw new Error(`${program} does not use ${usualLoader}`)
   bytes.write(oldLoader.padEnd(usualLoader.length, '\0'), at)
   writeFileSync(copy, bytes, { mode: 0o755 })
